@@ -10,8 +10,8 @@ const searchLessons = createSearch(entries);
 const search = (query: string) => withPages(query, searchLessons(query));
 
 test.each([
-  ['#sandbox', ['Sandbox', 'sandb', 'Raft simulator', '沙盒', '可视化']],
-  ['#lab', ['lab', 'chaos testing', '实验室', '故障注入']],
+  ['#resume', ['Sandbox', 'sandb', 'Raft simulator', '沙盒', '可视化']],
+  ['#resume&lab', ['lab', 'chaos testing', '实验室', '故障注入']],
   ['build.html', ['build', 'implement Raft', 'write my own Raft', '动手实现', '手写 Raft']],
   ['embed-builder.html', ['embed', 'put a figure in my blog', 'GIF', '怎么嵌入到博客']],
   [
