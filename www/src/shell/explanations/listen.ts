@@ -7,7 +7,8 @@ export function explainOnPointing(root: HTMLElement, store: Store): void {
   let tooltip: Promise<Tooltip | undefined> | undefined;
   const forward = (event: PointerEvent) => {
     const target = event.target as Element;
-    if (!tooltip && target.closest('[data-server], [data-message], [data-at]') && isInPost({ store, root }))
+    const isMove = event.pointerType === 'touch' && target.closest('.takes-taps [data-server]');
+    if (!tooltip && !isMove && target.closest('[data-server], [data-message], [data-at]') && isInPost({ store, root }))
       tooltip = import('./tooltip.js').then(
         ({ Tooltip }) => new Tooltip(root, store),
         // The figure works without explanations.
