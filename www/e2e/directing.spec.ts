@@ -125,3 +125,18 @@ test('on a phone the menu turns its page and back, and More splits the vote', as
   await expect.poll(sentence).toContain('The vote splits 2–2');
   expect(problems).toEqual([]);
 });
+
+test('under a leader, More crashes it and splits the vote, as one Undo', async () => {
+  await open({ reducedMotion: 'reduce' });
+  const { step } = await position(element);
+  await press(element.locator('[data-do="moreTools"]'));
+  await press(button('Crash the leader and split the vote'));
+  await expect.poll(sentence).toMatch(/The vote splits 2–2.*The leader, S2, crashed first\./s);
+  const actions = await element.evaluate(({ cluster }: RaftPlayground) =>
+    cluster?.markers().flatMap(({ event, data }) => (event === 'acted' ? data : [])),
+  );
+  expect(actions?.slice(0, 2)).toMatchObject([{ type: 'crash', server: 2 }, { text: 'raft-move:begin splitVote' }]);
+  await page.keyboard.press('Control+z');
+  await expect.poll(async () => (await position(element)).step).toBe(step);
+  expect(problems).toEqual([]);
+});

@@ -1,5 +1,8 @@
 import type { Marker } from './index.js';
 
+/** The event with which the band of a term begins. */
+export type TermStart = Pick<Marker, 'id' | 'timeMs' | 'term'>;
+
 export interface TermSpan {
   term: number;
   fromMs: number;
@@ -17,7 +20,7 @@ export function termStarts(markers: readonly Marker[]): Marker[] {
 }
 
 /** The stretches of time during which each term was the highest one that anybody had begun. */
-export function termSpans(markers: readonly Marker[], endMs: number): TermSpan[] {
+export function termSpans(markers: readonly TermStart[], endMs: number): TermSpan[] {
   const spans: TermSpan[] = [{ term: 0, fromMs: 0, toMs: endMs }];
   for (const { term, timeMs } of markers) {
     const last = spans.at(-1) as TermSpan;

@@ -4,8 +4,10 @@ import type { Run } from '../engine/run.js';
 import { directingWords } from '../i18n/directing.js';
 import type { Strings } from '../i18n/index.js';
 import { namesIn } from '../i18n/named.js';
+import type { Commands } from '../model/commands.js';
 import type { DirectedMove, RecordedMove } from '../model/directed-move.js';
 import { milestonesAround } from '../model/milestones/index.js';
+import { Reach } from '../model/reach/reach.js';
 import { describeDirected } from '../moves/direct/describe.js';
 import { direct } from '../moves/direct/direct.js';
 import { whyNotOffered } from '../moves/direct/offer.js';
@@ -18,16 +20,21 @@ import type { Store } from './store.js';
 import { newRunView } from './ui-state.js';
 
 /** Computes the move as one step of the undo stack, and then replays it if `isAnimated`. */
-export function makeMove(store: Store, move: DirectedMove, isAnimated: boolean): void {
+export function makeMove(store: Store, { crashesLeader, ...move }: Commands['direct'], isAnimated: boolean): void {
   store.replay?.finish();
   const { cluster: run, player } = store;
   if (!run || !player) return;
   if (player.isFastForwarding) player.pause();
   const { branch, step, violations } = run.frame().header;
   const { undo, goal, selection } = store.state;
-  const recorded = undo.act(run, () => direct(run, move), { goal });
+  const crashed = crashesLeader ? new Reach(run).leader?.id : undefined;
+  const record = () => {
+    if (crashed) run.crash(crashed);
+    return direct(run, move);
+  };
+  const recorded = undo.act(run, record, { goal });
   const made: UserMove = { step, actions: [] };
-  noteMove(run, made, narratorOf(run, recorded, made));
+  noteMove(run, made, narratorOf(run, recorded, made, crashed));
   store.say('');
   if (run.frame().header.branch !== branch) {
     sayForked({ store, run, player });
@@ -40,8 +47,16 @@ export function makeMove(store: Store, move: DirectedMove, isAnimated: boolean):
   store.changed();
 }
 
-/** Names the move while it is replayed, and then tells its result. Once the run goes on, news replaces the details. */
-function narratorOf(run: Run, recorded: RecordedMove, made: UserMove): (t: Strings) => Narration | null {
+/**
+ * Names the move while it is replayed, and then tells its result. Once the run goes on, news replaces the details.
+ * `crashed` is the leader that was crashed just before it.
+ */
+function narratorOf(
+  run: Run,
+  recorded: RecordedMove,
+  made: UserMove,
+  crashed?: number,
+): (t: Strings) => Narration | null {
   const afterwards: UserMove = { step: recorded.end, actions: [] };
   const texts = new Map<string, string[]>();
   return (t) => {
@@ -61,6 +76,7 @@ function narratorOf(run: Run, recorded: RecordedMove, made: UserMove): (t: Strin
     const news = narrateCluster(run, violations > 0 ? made : afterwards, t);
     const isBroken = news.sentences.some(({ topic }) => topic === 'violation');
     if (isPast || isBroken) return { ...news, move };
+    if (crashed) details.push(directingWords(t).crashedFirst(t.serverName(crashed)));
     const result = details.join(languageIn(t.tag) === 'zh' ? '' : ' ');
     return { move, result, sentences: [], isProblem: recorded.outcome !== 'done' };
   };

@@ -4,8 +4,7 @@ import type { MembershipGoal } from '../model/sandbox.js';
 import { Operator } from './operator.js';
 
 /** Lets the operator act after every few milliseconds, as during playback. */
-function play(cluster: Cluster, ms: number, traffic: boolean, goal: MembershipGoal | null) {
-  const operator = new Operator();
+function play(cluster: Cluster, ms: number, traffic: boolean, goal: MembershipGoal | null, operator = new Operator()) {
   let left = goal;
   for (let passed = 0; passed < ms; passed += 5) {
     cluster.advance(5);
@@ -63,4 +62,17 @@ test('a server is added although a deposed leader is still cut off', async () =>
   cluster.advance(1_500);
   expect(play(cluster, 2_000, false, { voters: [4], joint: false })).toBeNull();
   expect(cluster.inspect(1).role).toBe('leader');
+});
+
+test.each([
+  [false, true, true, false],
+  [true, true, true, false],
+  [false, false, true, true],
+  [true, false, true, true],
+  [false, false, false, false],
+])('joint: %s, catching up: %s, may skip: %s; skips the learner: %s', async (joint, catchUpBeforeVote, may, skips) => {
+  using cluster = await Cluster.create({ servers: 3, spares: 2, seed: 1, rules: { catchUpBeforeVote } });
+  expect(play(cluster, 3_000, true, { voters: [1, 2, 3, 4, 5], joint }, new Operator(() => may))).toBeNull();
+  expect(voters(cluster)).toEqual([1, 2, 3, 4, 5]);
+  expect(cluster.markers().some(({ event, data }) => event === 'acted' && 'addLearner' in data)).toBe(!skips);
 });

@@ -1,5 +1,6 @@
 import { type Cluster, MEMBER, ROLE } from '../engine.js';
 import { type Action, type Frame, leaderOf } from '../model/index.js';
+import { isRuleOn } from '../model/majority.js';
 import type { MembershipGoal } from '../model/sandbox.js';
 
 /** Simulated time between two requests of the automatic client. */
@@ -17,6 +18,12 @@ export class Operator {
   #trafficAtMs = 0;
   #requests = 0;
   #retryAtMs = 0;
+  readonly #maySkipLearner: () => boolean;
+
+  /** If `maySkipLearner`, a new server joins as a voter while the rule `catchUpBeforeVote` is off. */
+  constructor(maySkipLearner: () => boolean = () => false) {
+    this.#maySkipLearner = maySkipLearner;
+  }
 
   /** Makes the requests that are due. Returns the goal, or `null` once it has been reached. */
   act(cluster: Cluster, traffic: boolean, goal: MembershipGoal | null): MembershipGoal | null {
@@ -29,7 +36,7 @@ export class Operator {
       else client.put('x', String(this.#requests));
     }
     if (!goal || isReached(cluster.frame(), goal)) return null;
-    const next = isDue(timeMs, this.#retryAtMs, RETRY_MS) && nextChange(cluster, goal);
+    const next = isDue(timeMs, this.#retryAtMs, RETRY_MS) && nextChange(cluster, goal, this.#maySkipLearner());
     if (next) {
       this.#retryAtMs = timeMs + RETRY_MS;
       // Address the latest leader. One that does not know it is deposed would accept the change and never commit it.
@@ -55,6 +62,7 @@ function isReached(frame: Frame, { voters, joint }: MembershipGoal): boolean {
 function nextChange(
   cluster: Cluster,
   { voters, joint }: MembershipGoal,
+  maySkipLearner: boolean,
 ): Extract<Action, { type: 'changeMembership' }> | null {
   const frame = cluster.frame();
   const leader = leaderOf(frame);
@@ -64,10 +72,13 @@ function nextChange(
   if (entries.some(({ kind }) => kind !== 'command')) return null;
   const joining = frame.servers.filter(({ id, member }) => voters.includes(id) && !(member & MEMBER.voter));
   const outsider = joining.find(({ member }) => member === 0);
-  if (outsider) return { type: 'changeMembership', addLearner: outsider.id };
-  const caughtUp = joining.filter(({ id }) => frame.progress(leader.id, id).matchIndex >= leader.commitIndex);
-  if (!joint) return caughtUp[0] ? { type: 'changeMembership', addVoter: caughtUp[0].id } : null;
-  if (caughtUp.length < joining.length) return null;
+  const catchesUp = !maySkipLearner || isRuleOn(cluster, 'catchUpBeforeVote');
+  if (outsider && catchesUp) return { type: 'changeMembership', addLearner: outsider.id };
+  const ready = joining.filter(
+    ({ id }) => !catchesUp || frame.progress(leader.id, id).matchIndex >= leader.commitIndex,
+  );
+  if (!joint) return ready[0] ? { type: 'changeMembership', addVoter: ready[0].id } : null;
+  if (ready.length < joining.length) return null;
   const learners = frame.servers.filter(({ id, member }) => member & MEMBER.learner && !voters.includes(id));
   return { type: 'changeMembership', voters: [...voters], learners: learners.map(({ id }) => id) };
 }

@@ -1,15 +1,20 @@
 import { can, type Run } from '../engine/run.js';
 import { type Strings, withAllWords } from '../i18n/index.js';
 import { foldMoves } from '../model/move-notes.js';
+import type { TermStart } from '../model/terms.js';
 import { AuthorState } from './author-state.js';
 import { BranchBook } from './branches.js';
 import { Breakpoints } from './breakpoints.js';
 import { COMMANDS } from './commands.js';
+import { isFreePlay } from './free-play.js';
+import { withoutIgnoredCandidates } from './ignored-candidates.js';
 import type { Loading } from './loading.js';
+import { memberTermStarts } from './member-terms.js';
 import { Operator } from './operator.js';
 import { QuorumFinder } from './quorum-finder.js';
 import { type Loader, RunStack } from './run-stack.js';
 import { isFromTextForm, openSource } from './source.js';
+import { isSiteSandbox } from './stepping.js';
 import type { Store } from './store.js';
 import { previewStory } from './story/preview-story.js';
 
@@ -26,6 +31,7 @@ export class Workbench {
   readonly openSource = openSource;
   readonly isFromTextForm = isFromTextForm;
   readonly foldMoves = foldMoves;
+  readonly withoutIgnoredCandidates = withoutIgnoredCandidates;
   readonly previewStory = previewStory;
   readonly #store: Store;
   #operator: Operator | null = null;
@@ -40,7 +46,7 @@ export class Workbench {
   onRunOpened(run: Run): void {
     this.breakpoints.onRunOpened(run);
     this.stack.recent?.onRunOpened(run);
-    this.#operator = can(run, 'cluster') ? new Operator() : null;
+    this.#operator = can(run, 'cluster') ? new Operator(() => isSiteSandbox(this.#store)) : null;
   }
 
   /** Makes the requests that the user has asked to be made while the run plays. */
@@ -70,6 +76,14 @@ export class Workbench {
       this.#isOperatorHeld = false;
     }
     return hasMoved();
+  }
+
+  /** Where the bands of terms begin in free play. Elsewhere it is `undefined`, and a band is the highest term of any server. */
+  termStarts(): readonly TermStart[] | undefined {
+    const store = this.#store;
+    const { cluster } = store;
+    const applies = cluster && isFreePlay({ store, isCompact: store.host.markup.isCompact() });
+    return applies ? memberTermStarts(cluster, store.summary.markers) : undefined;
   }
 
   newQuorumFinder(): QuorumFinder {

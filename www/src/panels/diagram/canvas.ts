@@ -10,7 +10,7 @@ import { Geometry, gutterFor } from './geometry.js';
 import { Gestures } from './gestures.js';
 import type { History } from './history.js';
 import { eventAt, foldAtPoint } from './hits.js';
-import { OVERVIEW_HEIGHT, Overview } from './overview.js';
+import { OVERVIEW_HEIGHT, Overview, type OverviewState } from './overview.js';
 import { paint } from './paint.js';
 import type { Picture, PictureWords } from './picture.js';
 import { sceneOf } from './scene.js';
@@ -37,6 +37,7 @@ export interface CanvasState {
   timeMs: number;
   /** A figure's story, whose captions choose the viewport. */
   story?: Story | null;
+  memberTerms?: OverviewState['memberTerms'];
 }
 
 /** The viewport in a form that stays valid when the run is read again. */
@@ -332,7 +333,7 @@ export class DiagramCanvas {
     paint(this.canvas, sceneOf(this.#picture), palette, font);
     if (this.compact) return;
     const strip = { history, axis, view: this.#view, presentU, width, brush: this.#brush };
-    paint(this.overview, this.#strip.scene(strip), palette, font);
+    paint(this.overview, this.#strip.scene({ ...strip, memberTerms: this.#state.memberTerms }), palette, font);
   }
 
   #gutter(width = this.#root.clientWidth): number {

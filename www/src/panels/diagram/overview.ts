@@ -1,4 +1,5 @@
 import type { EventView } from '../../model/index.js';
+import type { TermStart } from '../../model/terms.js';
 import type { Axis } from './axis.js';
 import type { History } from './history.js';
 import type { Colour, Scene, Shape } from './shapes.js';
@@ -21,6 +22,8 @@ export interface OverviewState {
   width: number;
   /** A range that is being drawn. */
   brush: readonly [number, number] | null;
+  /** In free play, where the bands begin. Otherwise the events tell that. */
+  memberTerms?: readonly TermStart[] | undefined;
 }
 
 /** The whole run in one strip, with the part that is shown as a window in it. */
@@ -29,8 +32,8 @@ export class Overview {
   #axis: Axis | null = null;
   #width = 0;
 
-  scene({ history, axis, view, presentU, width, brush }: OverviewState): Scene {
-    if (axis !== this.#axis || width !== this.#width) this.#run = runShapes(history, axis, width);
+  scene({ history, axis, view, presentU, width, brush, memberTerms }: OverviewState): Scene {
+    if (axis !== this.#axis || width !== this.#width) this.#run = runShapes(history, axis, width, memberTerms);
     this.#axis = axis;
     this.#width = width;
     const x = scaleOf(axis, width);
@@ -55,10 +58,15 @@ const scaleOf =
     (u * width) / Math.max(endU, 1);
 
 /** The terms, folds and major events, which do not depend on the viewport. */
-function runShapes(history: History, axis: Axis, width: number): Shape[] {
+function runShapes(
+  history: History,
+  axis: Axis,
+  width: number,
+  starts: readonly TermStart[] = campaigns(history),
+): Shape[] {
   const x = scaleOf(axis, width);
   const shapes: Shape[] = [{ kind: 'box', x: 0, y: 0, width, height: OVERVIEW_HEIGHT, fill: 'sunken' }];
-  for (const { term, from, to } of terms(history, axis)) {
+  for (const { term, from, to } of bands(history, axis, starts)) {
     const tint: Colour = `term-${term % 8}` as Colour;
     shapes.push({ kind: 'box', x: x(from), y: 22, width: Math.max(1, x(to) - x(from)), height: 9, fill: tint });
     const stroke = `term-${term % 8}-edge` as Colour;
@@ -85,18 +93,25 @@ function runShapes(history: History, axis: Axis, width: number): Shape[] {
   return shapes;
 }
 
-/** The stretches in which each term was the highest that any server had begun. */
-function terms({ events, firstId }: History, axis: Axis): { term: number; from: number; to: number }[] {
-  const spans: { term: number; from: number; to: number }[] = [
-    { term: firstId === 0 ? 0 : -1, from: 0, to: axis.endU },
-  ];
-  for (let at = 0; at < events.length; at++) {
-    const { kind, term } = events[at] as EventView;
-    if (kind !== 'becomeCandidate' && kind !== 'becomeLeader') continue;
+function campaigns({ events }: History): TermStart[] {
+  const starts: TermStart[] = [];
+  for (const { id, timeMs, kind, term } of events)
+    if ((kind === 'becomeCandidate' || kind === 'becomeLeader') && term !== null) starts.push({ id, timeMs, term });
+  return starts;
+}
+
+/** The stretch of each term, as far as the events have been read. */
+function bands(
+  { events, firstId }: History,
+  axis: Axis,
+  starts: readonly TermStart[],
+): { term: number; from: number; to: number }[] {
+  const spans = [{ term: firstId === 0 ? 0 : -1, from: 0, to: axis.endU }];
+  for (const { id, term } of starts) {
     const last = spans.at(-1);
-    if (!last || term === null || term <= last.term) continue;
-    last.to = axis.eventU[at] as number;
+    if (!last || term <= last.term || id >= firstId + events.length) continue;
+    last.to = axis.eventU[id - firstId] ?? 0;
     spans.push({ term, from: last.to, to: axis.endU });
   }
-  return spans.filter(({ term }) => term >= 0);
+  return spans.filter(({ term, to }) => term >= 0 && to > 0);
 }

@@ -2,7 +2,7 @@ import { scaleLinear } from 'd3-scale';
 import { svg, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import { happeningOf, type Marker } from '../../model/index.js';
-import { termSpans } from '../../model/terms.js';
+import { type TermStart, termSpans } from '../../model/terms.js';
 import { fittedNames, nameWidth } from '../../ui/figure/names.js';
 import type { ImportedHistory } from './imported.js';
 import type { Span } from './window.js';
@@ -69,9 +69,10 @@ export function axis(
   width: number,
   endMs: number,
   t: PanelStrings,
+  starts: readonly TermStart[] = marks,
 ): TemplateResult {
   const x = scaleLinear([span.fromMs, span.toMs], [0, width]).clamp(true);
-  const terms = termSpans(marks, Math.max(endMs, span.toMs)).filter(
+  const terms = termSpans(starts, Math.max(endMs, span.toMs)).filter(
     ({ fromMs, toMs }) => toMs > span.fromMs && fromMs < span.toMs,
   );
   const shown = marksInView(marks, span, width);

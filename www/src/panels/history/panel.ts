@@ -143,6 +143,7 @@ class HistoryPanel implements RunPanel, Resumable {
       playing,
       // A baseline design marks each stale read, which its lesson asks the learner to predict.
       markers: story && can(run, 'baseline') ? markers.filter((marker) => marker.step <= step) : markers,
+      memberTerms: store.loader.workbench?.termStarts(),
       // A figure in an article does not download the checkers.
       check: isCompact && isInteractive && can(run, 'act') ? this.#momentCheck.at(run, moment) : checked,
       tools: filePicker(root, t),

@@ -2,6 +2,7 @@
 
 import type { TemplateResult } from 'lit';
 import type { Failure, HistoryReport, Marker, OperationView } from '../../model/index.js';
+import type { TermStart } from '../../model/terms.js';
 import type { Tick } from './bars.js';
 import type { ImportedHistory } from './imported.js';
 import type { Recalled } from './values.js';
@@ -20,6 +21,8 @@ export interface HistoryState {
   operations: readonly OperationView[];
   ticks: ReadonlyMap<string, readonly Tick[]>;
   markers: readonly Marker[];
+  /** In free play, where the bands begin. Otherwise the markers tell that. */
+  memberTerms?: readonly TermStart[] | undefined;
   timeMs: number;
   endTimeMs: number;
   playing: boolean;

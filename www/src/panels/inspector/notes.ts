@@ -2,7 +2,9 @@
 
 import { can, type Run } from '../../engine/run.js';
 import type { PanelStrings } from '../../i18n/index.js';
+import { isMember } from '../../model/configurations.js';
 import type { MessageView, ServerView } from '../../model/index.js';
+import { readMembership } from '../../model/membership.js';
 import { unknownCommit } from '../../model/unknown-commit.js';
 
 /** What a server is waiting for. */
@@ -10,6 +12,13 @@ export function serverNotes(run: Run, server: ServerView, t: PanelStrings): stri
   const unknown = unknownCommit(run, server.id);
   if (!unknown) return t.hindrances(server);
   return [t.finding(unknown), ...t.hindrances({ ...server, commitBlock: null, commitBlocked: null })];
+}
+
+/** For a removed server that still counts itself as a member. */
+export function removalNotes(run: Run, id: number, t: Pick<PanelStrings, 'toolbar' | 'serverName'>): string[] {
+  const status = run.frame().servers[id - 1]?.member === 0 ? readMembership(run).servers[id - 1] : undefined;
+  const isUnaware = status?.exit === 'removed' && isMember(status.configuration, id);
+  return isUnaware ? [t.toolbar.missedRemoval(t.serverName(id), status.removedAt)] : [];
 }
 
 export const messageNotes = ({ rpc }: MessageView, t: PanelStrings): string[] =>

@@ -7,6 +7,8 @@ import { View } from '../../ui/view.js';
 export interface MembershipState {
   frame: Frame;
   goal: MembershipGoal | null;
+  /** New servers join as voters. */
+  skipsLearner: boolean;
 }
 
 /** Chooses the voters of the next configuration. */
@@ -19,7 +21,7 @@ export class MembershipView extends View {
   }
 
   update(state: MembershipState): void {
-    const { frame, goal } = state;
+    const { frame, goal, skipsLearner } = state;
     const words = this.t.toolbar;
     // Before the first election no leader's configuration is known, so each server's own counts.
     const isKnown = frame.servers.some(({ member }) => member !== 0);
@@ -36,7 +38,7 @@ export class MembershipView extends View {
     const change = () => this.emit('membership', { voters: [...ticked].sort((a, b) => a - b), joint: true });
     render(
       html`
-        <p class="quiet">${words.membershipHint}</p>
+        <p class="quiet">${skipsLearner ? words.directMembershipHint : words.membershipHint}</p>
         <div class="buttons">
           ${frame.servers.map(({ id }) => html`<label class="check"><input type="checkbox" name="voter" value=${id} .checked=${ticked.has(id)} @change=${() => toggle(id)} /> ${this.t.serverName(id)}</label>`)}
           <button type="button" class="primary" data-do="changeVoters" ?disabled=${isSame || ticked.size === 0} @click=${change}>${words.change}</button>

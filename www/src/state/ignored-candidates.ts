@@ -1,0 +1,24 @@
+import { ROLE } from '../engine/frame.js';
+import { countBits, type Frame, type FrameServer, leaderOf, type RuleView } from '../model/index.js';
+import type { ClusterMembership } from '../model/membership.js';
+
+/**
+ * Leaves out the removed servers whose campaigns have no effect: nobody votes for them, and no leaderless member has
+ * adopted their term. Without vote stickiness every campaign has one.
+ */
+export function withoutIgnoredCandidates(
+  frame: Frame,
+  { servers }: ClusterMembership,
+  rules: readonly RuleView[],
+): readonly FrameServer[] {
+  const isRemoved = ({ id }: FrameServer): boolean => servers[id - 1]?.exit === 'removed';
+  if (!frame.servers.some(isRemoved) || rules.some(({ name, on }) => !on && name === 'voteStickiness'))
+    return frame.servers;
+  const isAdopted = ({ role, term }: FrameServer): boolean =>
+    role === ROLE.candidate &&
+    !leaderOf(frame) &&
+    frame.servers.some((one) => one.member !== 0 && one.term === term && one.votedFor === 0);
+  return frame.servers.filter(
+    (one) => !isRemoved(one) || one.role === ROLE.leader || countBits(one.votesGranted) > 1 || isAdopted(one),
+  );
+}
