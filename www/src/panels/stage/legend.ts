@@ -53,6 +53,13 @@ export class LegendView extends View {
     );
   }
 
+  close(): void {
+    const details = this.root.querySelector('details');
+    if (!details?.open) return;
+    if (details.contains(this.focused)) details.querySelector('summary')?.focus();
+    details.open = false;
+  }
+
   #listMessages(): void {
     this.emit('showPanel', 'inspect');
     this.emit('listMessages');

@@ -21,11 +21,15 @@ import { openCluster } from '../../testing/open-cluster.js';
 import { testSample } from '../../testing/sample.js';
 import { nameWidth } from '../../ui/figure/names.js';
 import { stageLabels } from '../baseline/labels.js';
+import { clearLosses } from './clear-losses.js';
 import { findPartitionGroups, readData, withCommonQuality } from './facts.js';
+import { countKey } from './flights.js';
 import { layOut, minimumSize, serverPosition } from './geometry.js';
+import { lossBox } from './loss-mark.js';
 import { Losses } from './losses.js';
 import { hasLongName } from './names.js';
 import { distanceTo, IMPORTANCE, overlap, placeLabels, type Size } from './placement.js';
+import { layOutRoundRing } from './round-ring.js';
 import { buildScene, type SceneState, type StageScene } from './scene.js';
 import type { Measure } from './spots.js';
 import { NOTE } from './states.js';
@@ -263,3 +267,73 @@ test('during playback, messages move no other label', async () => {
   const scene = sceneIn(stateOf(cluster, [], { playing: true }), [360, 260], en, [], before);
   expect(scene.placement.get('role 2')?.spot[0].lines).toEqual(['Crashed']);
 });
+
+/** The Sandbox's stage on a laptop, with a form beside it, and beside the developer tools. */
+const SANDBOX_SIZES = [
+  { width: 743, height: 448 },
+  { width: 515, height: 448 },
+  { width: 794, height: 260 },
+];
+
+function freePlayScene(run: Run, size: Size): StageScene {
+  const state = stateOf(run, [], { compact: false, isFreePlay: true });
+  const plan = {
+    ...size,
+    groups: findPartitionGroups(state.frame),
+    reserved: [],
+    hasFooter: true,
+    hasLongNames: false,
+  };
+  return buildScene(state, { geometry: layOutRoundRing(plan), t: en, measure, controls: [], heal: null });
+}
+
+/** Five servers, right after `leader` has won and sent its no-op. */
+async function justElected(leader: number): Promise<Cluster> {
+  const cluster = await Cluster.create({ servers: 5, seed: 1 });
+  cluster.timeout(leader);
+  cluster.runUntil({ type: 'leader' });
+  while (!cluster.messages().some(({ kind }) => kind === 'AppendEntries')) cluster.step();
+  return cluster;
+}
+
+test.each([1, 2, 3, 4, 5])('in free play, each message that leaves S%i shows its number of entries', async (leader) => {
+  const cluster = await justElected(leader);
+  for (const size of SANDBOX_SIZES.slice(0, 2)) {
+    const { flights, placement } = freePlayScene(cluster, size);
+    const counted = flights.filter((flight) => placement.get(countKey(flight)));
+    expect(counted, `at ${size.width} px`).toHaveLength(4);
+  }
+});
+
+test.each(SANDBOX_SIZES)(
+  'in free play at $width px, a dropped entry is clear of the heartbeat sent with it',
+  async (size) => {
+    const cluster = await justElected(2);
+    cluster.advance(200);
+    cluster.act({ type: 'heartbeat', server: 2 });
+    cluster.propose(2, 'x=1');
+    cluster.advance(4);
+    const { header, messages } = cluster.frame();
+    const entry = messages.slice(0, header.messages).find(({ to, entries }) => to === 5 && entries > 0);
+    const losses = new Losses();
+    losses.recent(cluster, cluster.frame());
+    cluster.act({ type: 'drop', message: entry?.id ?? -1 });
+    const [loss] = losses.recent(cluster, cluster.frame());
+    const { flights, context } = freePlayScene(cluster, size);
+    const { geometry } = context;
+    const heartbeat = flights.find(({ message }) => message.to === 5 && message.entries === 0);
+    if (!loss || !heartbeat) throw new Error('the entry was not dropped beside a heartbeat');
+    expect(overlap(lossBox(loss, geometry), heartbeat)).toBe(true);
+
+    const state = stateOf(cluster, [], { compact: false, isFreePlay: true, clearLosses, losses: [loss] });
+    const surroundings = { geometry, t: en, measure, controls: [], heal: null };
+    const paused = buildScene(state, surroundings);
+    const boxes = [paused.losses[0]?.at, paused.placement.get(`loss ${loss.message}`)?.spot[0]];
+    expect(boxes.map((box) => box && flights.some((flight) => overlap(box, flight)))).toEqual([false, false]);
+
+    // During playback the cross stays, although the heartbeat flies on.
+    cluster.advance(3);
+    const playing = buildScene({ ...state, frame: cluster.frame(), playing: true }, surroundings, paused);
+    expect(playing.losses[0]?.at).toEqual(boxes[0]);
+  },
+);
