@@ -8,7 +8,7 @@ import { drawn, openLayout, openPanel, position, ready } from './element.js';
 import { useSite } from './harness.js';
 import { changeStored, keeps, stored } from './kept.js';
 import { withoutRule } from './labs.js';
-import { openSpeedSlider } from './transport.js';
+import { fromPlaybackMenu, openSpeedSlider } from './transport.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
 
@@ -205,7 +205,7 @@ test('who goes back from a run in which something was done can return to it', as
   await advance(element, 100);
   await element.locator('.inspector [data-act="crash"]').click();
   const other = await position(element);
-  await element.locator('[data-do="come-back"]').click();
+  await fromPlaybackMenu(element, 'Back to my run');
   await expect.poll(() => position(element)).toEqual(mine);
   await expect.poll(() => element.locator('.visit').textContent()).toContain('The other run is kept');
   await element.locator('[data-do="come-back"]').click();

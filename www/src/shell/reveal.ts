@@ -1,4 +1,5 @@
 import { COMMAND_EVENT, type Command } from '../model/commands.js';
+import { dispatch } from '../ui/view.js';
 
 /** So much of a tab's panel counts as in view, in pixels. */
 const ENOUGH = 240;
@@ -12,7 +13,11 @@ function reveal({ name }: Command, container: HTMLElement): void {
   const workspace = container.querySelector('.workspace');
   const panels = container.querySelector('.panels');
   if (!workspace || !panels) return;
-  if (name === 'select' || name === 'showPanel' || name === 'why' || name === 'explain') panels.scrollTop = 0;
+  const opensTab = name === 'showPanel' || name === 'why' || name === 'explain';
+  if (opensTab || name === 'select') panels.scrollTop = 0;
+  // A sheet that has taken the place of the tabs gives it back.
+  if (opensTab && container.querySelector('.has-sheet') && getComputedStyle(panels).visibility === 'hidden')
+    dispatch(container, 'sheet', null);
   if (name !== 'showPanel') return;
   const { top, height } = panels.getBoundingClientRect();
   const shown = workspace.getBoundingClientRect().bottom - top;

@@ -1,4 +1,4 @@
-import { html, nothing, render } from 'lit';
+import { html, nothing, render, type TemplateResult } from 'lit';
 import type { Run } from '../../engine/run.js';
 import { type CoreStrings, languageIn } from '../../i18n/index.js';
 import { type DrawingName, type Pointer, targetsOf } from '../../model/highlight.js';
@@ -16,8 +16,14 @@ interface Shown extends Drawn {
   isSelected: boolean;
 }
 
+/** Returns what is shown in place of a drawing's card. */
+export type Wrap = (card: TemplateResult, shown: Shown) => TemplateResult;
+
 /** Draws the reason that a selection or a highlight points at. */
-export function mount({ store, t, root, invalidate, isCompact }: PanelContext<CoreStrings>): RunPanel {
+export function mount(
+  { store, t, root, invalidate, isCompact }: PanelContext<CoreStrings>,
+  wrap: Wrap = (card) => card,
+): RunPanel {
   const context = { t, language: languageIn(t.tag) };
   /** `null`: it has not arrived. */
   const drawings = new Map<DrawingName, Drawing | null>();
@@ -88,7 +94,7 @@ export function mount({ store, t, root, invalidate, isCompact }: PanelContext<Co
     // Not when the drawing arrives: by then the view may have left the page.
     const styles = shown && drawings.get(shown.name)?.styles;
     if (styles && root.isConnected) adopt(root, styles);
-    render(shown ? card(shown) : nothing, root);
+    render(shown ? wrap(card(shown), shown) : nothing, root);
     const text = shown?.text ?? '';
     if (text !== fitted) fitDrawing(root);
     fitted = text;
