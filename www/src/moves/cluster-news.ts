@@ -142,6 +142,18 @@ export function describeCompaction(now: Situation): string {
   return done.length > 0 ? words.compacted(now.names(done), done.length) : words.notCompacted;
 }
 
+/** In the Sandbox, names the members that the leader cannot reach, and that lack entries which it has just compacted. */
+export function describeSnapshotNeed(now: Situation): string | undefined {
+  const { network, words } = now;
+  const { leader, members } = network;
+  if (!now.isFreePlay || !leader || !now.since('compacted').some(({ server }) => server === leader.id))
+    return undefined;
+  if (!now.actions.some((one) => one.type === 'snapshot' && one.server === leader.id)) return undefined;
+  const reached = network.reachedBy(leader);
+  const behind = members.filter((one) => !reached.includes(one) && one.lastIndex < leader.lastIncludedIndex);
+  return behind.length > 0 ? words.needsSnapshot(now.names(behind), now.name(leader), behind.length) : undefined;
+}
+
 /** Explains why a cluster with a leader has not settled: a member lags behind, or entries are uncommitted. */
 function describeUnfinished(now: Situation, leader: FrameServer): string | undefined {
   const { network, words } = now;

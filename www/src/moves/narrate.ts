@@ -3,7 +3,7 @@
 import type { Run } from '../engine/run.js';
 import type { Action } from '../model/index.js';
 import { isCandidate } from '../model/reach/connectivity.js';
-import { describeCompaction, describeProgress, describeState } from './cluster-news.js';
+import { describeCompaction, describeProgress, describeSnapshotNeed, describeState } from './cluster-news.js';
 import { describeForcedElection, describeStepDown } from './election-news.js';
 import { describeUnreached } from './link-news.js';
 import { describeRequests, requestsOf } from './request-news.js';
@@ -70,7 +70,7 @@ function describeMove(now: Situation): News | null {
     return { move, sentences: [...reason, ...state.sentences], isProblem: state.isProblem || !isIdle };
   }
   if (action.type === 'snapshot')
-    return { move, sentences: say('snapshot', describeCompaction(now)), isProblem: false };
+    return { move, sentences: say('snapshot', describeCompaction(now), describeSnapshotNeed(now)), isProblem: false };
   const state = describeState(now, move, describeTarget(now, action));
   if (action.type !== 'timeout' || button) return state;
   return { ...state, sentences: [...say('elections', describeForcedElection(now, action.server)), ...state.sentences] };
