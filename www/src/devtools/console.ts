@@ -25,6 +25,14 @@ import type { DebugTarget } from './target.js';
 import { Tracks } from './tracks.js';
 import { type Change, ClusterState, type InFlightMessage, LogEntry, RaftEvent, type ServerState } from './values.js';
 
+export interface NextChangeOptions {
+  /**
+   * `'sandbox'` stops where the Sandbox's Next change does: also at each stage of a snapshot and when a learner has caught up,
+   * but only for the first ignored campaign of a removed server. The default is `'basic'`.
+   */
+  stops?: 'basic' | 'sandbox';
+}
+
 /**
  * The console API. An action pauses playback, stops at `breakOn` and returns its events. A wrong argument throws a `RaftError`
  * and changes nothing. A server is a number, a name such as `'S1'`, or `'leader'`.
@@ -90,10 +98,10 @@ export interface RaftConsole {
   /** Executes `n` steps, or fewer if a breakpoint is hit. Returns their events, at most the last 1,000. */
   step(n?: number): RaftEvent[];
   /**
-   * The Sandbox's Next change: steps past heartbeats to the next change, such as a vote, a new entry, a commit or a fault.
+   * Steps past heartbeats to the next change, such as a vote, a new entry, a commit or a fault.
    * In an idle cluster, it gives up after two election timeouts.
    */
-  nextChange(): RaftEvent[];
+  nextChange(options?: NextChangeOptions): RaftEvent[];
   /** Runs for `ms` of simulated time, or until a breakpoint is hit, for at most 1,000,000 steps. Returns the events, at most the last 1,000. */
   run(ms: number): RaftEvent[];
   /** Prints and returns the chain of causes of an event, which ends with the event. */
@@ -130,6 +138,7 @@ const END_OF_TIME_MS = 1e9;
 const CLIENT = 'console';
 
 const asText = (value: string | number) => (Number.isFinite(value) ? String(value) : value) as string;
+const nextChangeOptions = is.object({ stops: is.oneOf('basic', 'sandbox') });
 const eventKind = is.oneOf(...Object.values(EVENT_GROUPS).flat());
 
 export function createConsole(target: DebugTarget): RaftConsole {
@@ -240,7 +249,11 @@ export function createConsole(target: DebugTarget): RaftConsole {
       // An element that is not ready queues the steps.
       return eventsOf(() => target.step(n));
     },
-    nextChange: () => drive('nextChange', (it) => it.nextChange()),
+    nextChange(options: unknown) {
+      // As a callback, it gets an index or an event.
+      const given = typeof options === 'number' || options instanceof Event ? {} : (options ?? {});
+      return drive('nextChange', (it) => it.nextChange(nextChangeOptions(given, 'options').stops ?? 'basic'));
+    },
     run(ms) {
       const until = timeAfter(cluster(), ms);
       warnIfLong(breakpoints(), { ms });

@@ -10,7 +10,7 @@ import { direct } from '../moves/direct/direct.js';
 import type { Breakpoints } from '../state/breakpoints.js';
 import { stepToChange } from '../state/stepping.js';
 import type { Store } from '../state/store.js';
-import { nextChange } from '../steps/changes.js';
+import { nextChange, type Stops } from '../steps/changes.js';
 import { warnIfLong } from './debug-run.js';
 import { isManual } from './manual-delivery.js';
 import type { DebugTarget } from './target.js';
@@ -49,13 +49,13 @@ export class Driver {
     });
   }
 
-  nextChange(): void {
+  nextChange(stops: Stops): void {
     const run = this.#cluster;
     const breakpoints = this.#breakpoints;
     const store = storeOf(this.#target);
     this.#target.pause();
-    if (store?.player) stepToChange({ store, run, player: store.player }, 1);
-    else nextChange(run, () => breakpoints.step(run) && !breakpoints.take() && !breakpoints.isInterrupted);
+    if (store?.player) stepToChange({ store, run, player: store.player }, 1, stops);
+    else nextChange(run, stops, () => breakpoints.step(run) && !breakpoints.take() && !breakpoints.isInterrupted);
     this.#target.refresh();
   }
 

@@ -29,7 +29,10 @@ const HELP: Record<keyof RaftConsole, [example: string, description: string]> = 
   log: ['console.table(raft.log(1))', 'The log of a server.'],
   last: ["raft.last('becomeLeader')", 'The latest event, optionally of one kind.'],
   step: ['raft.step(10)', 'Execute steps, 1 by default, and return their events.'],
-  nextChange: ['raft.nextChange()', 'Step past heartbeats to the next change.'],
+  nextChange: [
+    'raft.nextChange()',
+    "Step past heartbeats to the next change. { stops: 'sandbox' } stops where the button does.",
+  ],
   run: ['raft.run(500)', 'Run for so many simulated ms, or to a breakpoint.'],
   why: ["raft.why(raft.last('becomeLeader'))", 'Print the chain of causes of an event.'],
   source: ["raft.source(raft.last('voteGranted'))", 'The file and line of Rust that decided an event.'],

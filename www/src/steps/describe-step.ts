@@ -12,12 +12,12 @@ import { languageIn } from '../util/language.js';
 import { describePrompt, describeSetting } from './actions.js';
 import { describeElection, describeNewTerm } from './elections.js';
 import { describeFault } from './faults.js';
-import { describeMembership } from './membership.js';
+import { describeMembership, describeMembershipStage } from './membership.js';
 import { joinSentences, type Phrase, say } from './phrases.js';
 import { describeRequest } from './reads.js';
 import { describeAcknowledgement, describeReplication } from './replication.js';
 import { describeIgnored, describeRoutine } from './routine.js';
-import { describeSnapshot } from './snapshots.js';
+import { describeSnapshot, describeSnapshotStages } from './snapshots.js';
 import { Step, type StepStrings } from './step.js';
 
 /** What a server may do in a step, the most important first. */
@@ -34,19 +34,40 @@ const SUBJECTS: readonly ((step: Step) => Phrase | undefined)[] = [
   describeRoutine,
 ];
 
-/** The sentence for a recorded step of the current branch. The run must have all its events, and does not move. */
-export function describeStep(run: Run, number: number, t: StepStrings): string {
+/** With one of these events, a stage of a snapshot is only the second sentence. */
+const MAIN_EVENTS = ['becomeLeader', 'entriesAppended', 'commitAdvanced', 'caughtUp'] as const;
+
+/**
+ * The sentence for a recorded step of the current branch. The run must have all its events, and does not move. With
+ * `tellsStages`, as in the Sandbox, it names each stage of a snapshot and of a membership change.
+ */
+export function describeStep(run: Run, number: number, t: StepStrings, tellsStages = false): string {
   const note = eventsOfStep(run, number).find(isMoveNote);
   const move = note && directedMoves(run).find(({ end }) => end === number);
   if (move) return describeDirected(run, move, t)[0] ?? '';
   const begun = note?.kind === 'acted' && readMoveNote(note.data);
   if (begun) return `${namesIn(directingWords(t).name(begun.move), t)}…`;
   const sentence =
-    number === 0 ? say('Nothing has happened yet.', '运行尚未开始。') : sentenceOf(new Step(run, number, t));
+    number === 0
+      ? say('Nothing has happened yet.', '运行尚未开始。')
+      : sentenceOf(new Step(run, number, t), tellsStages);
   return sentence[languageIn(t.tag)];
 }
 
-const sentenceOf = (step: Step): Phrase => joinSentences(describeEvents(step), describeViolation(step));
+const sentenceOf = (step: Step, tellsStages: boolean): Phrase =>
+  joinSentences((tellsStages ? describeStage(step) : undefined) ?? describeEvents(step), describeViolation(step));
+
+function describeStage(step: Step): Phrase | undefined {
+  if (!isOfOneServer(step) || step.find('crashed')) return undefined;
+  const [membership, snapshot] = [describeMembershipStage(step), describeSnapshotStages(step)];
+  if (membership) return joinSentences(membership, snapshot);
+  return snapshot && MAIN_EVENTS.some((kind) => step.find(kind))
+    ? joinSentences(describeEvents(step), snapshot)
+    : snapshot;
+}
+
+/** One action may deliver several messages. The sentence is then about that action. */
+const isOfOneServer = (step: Step): boolean => step.id !== 0 && step.all('delivered').length <= 1;
 
 function describeEvents(step: Step): Phrase {
   const action = step.find('acted');
@@ -78,8 +99,7 @@ function describeViolation(step: Step): Phrase | undefined {
 }
 
 function describeServer(step: Step): Phrase | undefined {
-  // One action may deliver several messages. The sentence is then about that action.
-  if (step.id === 0 || step.all('delivered').length > 1) return undefined;
+  if (!isOfOneServer(step)) return undefined;
   for (const describe of SUBJECTS) {
     const sentence = describe(step);
     if (sentence) return sentence;

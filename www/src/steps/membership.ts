@@ -1,8 +1,16 @@
 // Sentences about configurations.
 
 import type { Refusals } from '../catalog/types.js';
-import { configurationBefore, isJoint, isMember } from '../model/configurations.js';
-import { entries, type Phrase, say } from './phrases.js';
+import {
+  type Configuration,
+  configurationBefore,
+  configurationIndexes,
+  isJoint,
+  isMember,
+  isVoter,
+  storedConfigurations,
+} from '../model/configurations.js';
+import { entries, joinSentences, type Phrase, say } from './phrases.js';
 import type { Step } from './step.js';
 
 export function describeMembership(step: Step): Phrase | undefined {
@@ -59,6 +67,15 @@ function newConfiguration(step: Step, index: number): Phrase {
       `The joint configuration is committed, so ${me} appends the new one as entry ${index}.`,
       `联合配置已提交，${me} 接着追加新配置（条目 ${index}）。`,
     );
+  const effect = singleChange(step, earlier, next) ?? say('takes effect at once', '立即生效');
+  return say(
+    `${me} appends entry ${index}, a configuration that ${effect.en}.`,
+    `${me} 追加新配置（条目 ${index}）：${effect.zh}。`,
+  );
+}
+
+/** What a configuration does, if it concerns only one server. */
+function singleChange(step: Step, earlier: Configuration, next: Configuration): Phrase | undefined {
   const gained = (role: 'voters' | 'learners') =>
     next[role].filter((one) => !earlier[role].includes(one)).map((one) => step.name(one));
   const removed = [...earlier.voters, ...earlier.learners].filter((one) => !isMember(next, one));
@@ -67,9 +84,55 @@ function newConfiguration(step: Step, index: number): Phrase {
     ...gained('learners').map((name) => say(`makes ${name} a learner`, `${name} 成为 Learner`)),
     ...removed.map((one) => say(`removes ${step.name(one)}`, `移除 ${step.name(one)}`)),
   ];
-  const effect = change && others.length === 0 ? change : say('takes effect at once', '立即生效');
+  return others.length === 0 ? change : undefined;
+}
+
+/** The Sandbox's sentences for the stages that are otherwise told as an ordinary commit, reply or timeout. */
+export const describeMembershipStage = (step: Step): Phrase | undefined =>
+  completedChange(step) ?? caughtUp(step) ?? removedCandidate(step);
+
+function completedChange(step: Step): Phrase | undefined {
+  const { me, after, id } = step;
+  const advanced = step.find('commitAdvanced');
+  const stepsDown = step.find('becomeFollower')?.reason.type === 'notAVoter';
+  if (!advanced || !step.wasLeader || !(step.isLeader || stepsDown)) return undefined;
+  const [next, earlier] = storedConfigurations(after, id, configurationIndexes(after)).toReversed();
+  if (!next || !earlier || isJoint(next) || next.index <= advanced.from || next.index > advanced.to) return undefined;
+  const committed = entries({ first: advanced.from + 1, last: advanced.to });
+  const change = singleChange(step, earlier, next);
+  const result = isJoint(earlier)
+    ? say('joint consensus ends: the new configuration is final', '新配置已提交，联合共识结束')
+    : change
+      ? say(`the change that ${change.en} is complete`, `成员变更完成：${change.zh}`)
+      : say('the membership change is complete', '成员变更完成');
+  return joinSentences(
+    say(`${me} commits ${committed.en}, so ${result.en}.`, `${me} 提交${committed.zh}，${result.zh}。`),
+    stepsDown ? say('It has no vote now, and steps down.', '它不再是投票成员，随即退位。') : undefined,
+  );
+}
+
+function caughtUp(step: Step): Phrase | undefined {
+  const learner = step.find('caughtUp')?.learner;
+  if (!learner) return undefined;
+  const [{ me }, name] = [step, step.name(learner)];
   return say(
-    `${me} appends entry ${index}, a configuration that ${effect.en}.`,
-    `${me} 追加新配置（条目 ${index}）：${effect.zh}。`,
+    `${me} hears that ${name} has caught up: the learner is ready to become a voter.`,
+    `${me} 确认 Learner ${name} 已追上日志，具备成为投票成员的条件。`,
+  );
+}
+
+function removedCandidate(step: Step): Phrase | undefined {
+  const { me, id, server } = step;
+  const [campaign, preVote] = [step.find('becomeCandidate'), step.find('becomePreCandidate')];
+  const term = (campaign ?? preVote)?.term;
+  if (!term || !step.find('electionTimeout') || step.isLeader || server.member !== 0) return undefined;
+  const status = step.readReach().membership.servers[id - 1];
+  if (status?.exit !== 'removed' || !isVoter(status.configuration, id)) return undefined;
+  const request = campaign
+    ? say(`starts term ${term} and asks for votes`, `进入任期 ${term} 并请求投票`)
+    : say(`asks whether it could win term ${term} (a pre-vote)`, `发起预投票，试探能否赢得任期 ${term}`);
+  return say(
+    `${me} does not know that it was removed. It times out, so it ${request.en}.`,
+    `${me} 不知道自己已被移除，选举超时后${request.zh}。`,
   );
 }

@@ -1,6 +1,6 @@
-// Sentences about sending and installing a snapshot.
+// Sentences about taking, sending and installing a snapshot.
 
-import { entries, type Phrase, say } from './phrases.js';
+import { entries, joinSentences, messageNoun, type Phrase, say } from './phrases.js';
 import type { Step } from './step.js';
 
 export const describeSnapshot = (step: Step): Phrase | undefined => (step.isLeader ? sending(step) : receiving(step));
@@ -32,13 +32,7 @@ function sending(step: Step): Phrase | undefined {
   const { me, from, message } = step;
   if (step.find('commitAdvanced') || step.find('entriesAppended') || step.find('messageIgnored')) return undefined;
   const progress = step.find('progressChanged');
-  if (progress?.state === 'snapshot') {
-    const follower = step.name(progress.follower);
-    return say(
-      `${me} has compacted entries that ${follower} has not confirmed, so it sends its snapshot.`,
-      `${follower} 尚未确认的条目已被压缩，${me} 改发快照。`,
-    );
-  }
+  if (progress?.state === 'snapshot') return startOfTransfer(step, [progress.follower]);
   if (message?.kind !== 'InstallSnapshotReply') return undefined;
   if (message.success)
     return say(
@@ -51,4 +45,46 @@ function sending(step: Step): Phrase | undefined {
         `${me} 得知 ${from} 的快照接收进度，继续发送分块。`,
       )
     : say(`${me} hears how much of the snapshot ${from} has.`, `${me} 得知 ${from} 的快照接收进度。`);
+}
+
+function startOfTransfer(step: Step, followers: number[]): Phrase {
+  const [{ me }, names] = [step, step.names(followers)];
+  const has = new Set(followers).size > 1 ? 'have' : 'has';
+  const space = names.zh.endsWith('个节点') ? '' : ' ';
+  return say(
+    `${me} has compacted entries that ${names.en} ${has} not confirmed, so it sends its snapshot.`,
+    `${names.zh}${space}尚未确认的条目已被压缩，${me} 改发快照。`,
+  );
+}
+
+/** The Sandbox's sentences for the stages at which Next change stops. */
+export function describeSnapshotStages(step: Step): Phrase | undefined {
+  const { me, subject, from, message } = step;
+  const stages = step.readSnapshotStages();
+  const followers = (type: 'sent' | 'undeliverable'): number[] =>
+    stages.flatMap((stage) => (stage.type === type && 'follower' in stage ? stage.follower : []));
+  const sentences = stages.flatMap((stage): Phrase | [] => {
+    if (stage.type === 'taken') {
+      const covered = entries({ first: 1, last: stage.index });
+      return say(`${me} takes a snapshot, which replaces ${covered.en}.`, `${me} 生成快照，用它取代${covered.zh}。`);
+    }
+    if (stage.type !== 'needed' || !message) return [];
+    const noun = messageNoun(message);
+    return say(
+      `${subject.en} rejects ${from}’s ${noun.en}: it needs entry ${stage.index}, which ${from} has compacted into a snapshot.`,
+      `${subject.zh}拒绝 ${from} 的${noun.zh}：自己缺少条目 ${stage.index}，而 ${from} 已把它压缩进快照。`,
+    );
+  });
+  const [reached, unreached] = [followers('sent'), followers('undeliverable')];
+  if (reached.length > 0) sentences.push(startOfTransfer(step, reached));
+  else if (unreached.length > 0) {
+    const names = step.names(unreached);
+    sentences.push(
+      say(
+        `${me} has to send its snapshot to ${names.en}, which it cannot reach.`,
+        `${me} 需要发送快照，但联系不上 ${names.zh}。`,
+      ),
+    );
+  }
+  return sentences.length > 0 ? sentences.reduce(joinSentences) : undefined;
 }

@@ -10,6 +10,7 @@ import { Reach } from '../model/reach/reach.js';
 import { eventsOfStep, isBookkeeping, stateAt } from '../model/step-events.js';
 import { shorten } from '../util/shorten.js';
 import { type Phrase, say, voterCounts } from './phrases.js';
+import { type SnapshotStage, snapshotStageOf } from './snapshot-stages.js';
 
 export type StepStrings = Pick<Strings, 'tag' | 'serverName' | 'happened' | 'ruleName' | 'invariantName'>;
 
@@ -90,6 +91,11 @@ export class Step {
 
   readReach(): Reach {
     return new Reach(this.#run, this.after);
+  }
+
+  /** It moves the cursor of `Run.at`, but leaves it at this step. */
+  readSnapshotStages(): SnapshotStage[] {
+    return this.events.flatMap((event) => snapshotStageOf(this.#run, event) ?? []);
   }
 
   isOn(rule: string): boolean {
