@@ -1,7 +1,7 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { LOSS_SHOWN_MS, type Loss } from '../../model/stage-facts.js';
 import { type DrawnLabel, drawLabel, type LabelContext } from './drawn-label.js';
-import { type Geometry, lane, type Point } from './geometry.js';
+import { type Geometry, lane } from './geometry.js';
 import { bodyPath, cross, lookOf } from './message-mark.js';
 import { type Box, IMPORTANCE, type Placement } from './placement.js';
 import { around, baseline, MIN_FONT, sizeOf } from './spots.js';
@@ -10,7 +10,7 @@ import { between } from './walls.js';
 
 export interface LossMark {
   loss: Loss;
-  at: Point;
+  at: Box;
   /** The label that says why it was lost. It is empty for a cut link or a crashed server, because those are marked already. */
   why: DrawnLabel[];
 }
