@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test } from 'vitest';
 import { Cluster, type ClusterConfig, ROLE } from '../engine.js';
-import { leaderOf } from '../model/index.js';
+import { countBits, leaderOf } from '../model/index.js';
 import { readMembership } from '../model/membership.js';
 import { PRESETS } from '../model/presets.js';
 import { type TermStart, termStarts } from '../model/terms.js';
@@ -91,4 +91,20 @@ test('a removed candidate is counted only once a leaderless member has adopted i
   for (let i = 0; i < 20; i++) run.timeout(3);
   run.advance(30);
   expect(isCounted(run, 3)).toBe(true);
+});
+
+test('removed servers that vote for each other are not counted', async () => {
+  using run = await Cluster.create({ servers: 5, seed: 1, rules: PRESETS.paper });
+  run.timeout(1);
+  run.advance(200);
+  run.changeMembership({ voters: [1, 2, 3] });
+  run.advance(500);
+  let hasSecondVote = false;
+  for (let i = 0; i < 100; i++) {
+    run.advance(20);
+    const removed = run.frame().servers.slice(3);
+    hasSecondVote ||= removed.some(({ role, votesGranted }) => role === ROLE.candidate && countBits(votesGranted) > 1);
+    expect(removed.filter(({ id, role }) => role === ROLE.candidate && isCounted(run, id))).toEqual([]);
+  }
+  expect(hasSecondVote).toBe(true);
 });
