@@ -55,7 +55,9 @@ test('the sentence stays between the pre-votes of a removed server', async () =>
 
 test('a removed server is mentioned while it can disrupt', async () => {
   expect(move(await after(remove(3)), crash(2))(0)).toContain(UNAWARE);
-  const write = move(await after(remove(3), { type: 'setRule', rule: 'voteStickiness', on: false }), WRITE);
+  const run = await after(remove(3));
+  run.act({ type: 'setRule', rule: 'voteStickiness', on: false });
+  const write = move(run, WRITE);
   const told = Array.from({ length: 50 }, () => [write(20), write(0, en, false)]);
   const asBefore = told.filter(([, elsewhere]) => elsewhere?.includes(UNAWARE));
   expect(asBefore).not.toEqual([]);
@@ -89,7 +91,11 @@ test('a leader that removes itself commits that, and steps down', async () => {
   const run = await after();
   const removal = move(run, remove(2));
   expect(removal(0)).toBe('S2 still leads, to commit its own removal. The change is not complete yet.');
-  expect(removal(2_000)).toBe(`S2 steps down. S2 is removed. S${leaderOf(run.frame())?.id} is the new leader.`);
+  expect(removal(60)).toContain('S2 is removed. There is no leader yet.');
+  expect(run.lastEvents({ server: 2, kinds: ['becomeFollower'] })[0]?.data).toMatchObject({
+    reason: { type: 'notAVoter' },
+  });
+  expect(removal(2_000)).toContain(`S2 is removed. S${leaderOf(run.frame())?.id} is the new leader.`);
 });
 
 test('the last voter cannot be removed', async () => {
@@ -106,5 +112,5 @@ test('a change without a majority is not complete, and is lost with its leader',
   run.act(PARTITION);
   const removal = move(run, remove(3));
   expect(removal(0)).toContain('The change is not complete yet.');
-  expect(removal(2_000)).toMatch(/^The membership is unchanged\. S\d is the new leader\./);
+  expect(removal(2_000)).toMatch(/The membership is unchanged\. S\d is the new leader\./);
 });

@@ -167,7 +167,11 @@ test('without a leader, the campaigns of a removed server have stops again', asy
 test('in an idle cluster, only the basic search ends on a spare’s timer', async () => {
   const run = await start();
   const endsVisibly = (stops: Stops) =>
-    Array.from({ length: 40 }, () => nextChange(run, stops) === 'gaveUp' && isVisibleStep(run, stepOf(run)));
+    Array.from({ length: 40 }, () => {
+      // Otherwise every search would end at the same point between two heartbeats.
+      run.advance(23);
+      return nextChange(run, stops) === 'gaveUp' && isVisibleStep(run, stepOf(run));
+    });
   expect(endsVisibly('sandbox')).not.toContain(false);
   expect(endsVisibly('basic')).toContain(false);
 });
