@@ -13,29 +13,52 @@ type Kinds = readonly EventView['kind'][];
 const CAMPAIGNS: Kinds = ['becomePreCandidate', 'becomeCandidate'];
 /** A server that has been added again has one of these after its last campaign. */
 const REPLICATION: Kinds = ['entriesAppended', 'snapshotInstalled'];
+/** After one of these, a campaign may have another effect than the one before. */
+const CONDITIONS: Kinds = ['acted', 'becomeLeader', 'configurationChanged', 'linkBroke', 'linkRecovered'];
 
 /** Whether the cluster's configuration is known, and lacks a server. */
 export const isOutside = ({ servers }: Frame, server: number | null): boolean =>
   servers[(server ?? 0) - 1]?.member === 0 && servers.some(({ member }) => member !== 0);
 
-/** Whether an event starts a further campaign of a removed server, which a cluster with a working leader ignores. */
-function isIgnoredCampaign(run: Run, { id, kind, server, step }: EventView): boolean {
-  if (!server || !CAMPAIGNS.includes(kind)) return false;
-  const [earlier] = run.lastEvents({ until: id, server, kinds: [...CAMPAIGNS, ...REPLICATION] });
-  if (!earlier || !CAMPAIGNS.includes(earlier.kind) || !isOutside(stateAt(run, earlier.step).frame(), server))
-    return false;
-  const state = stateAt(run, step);
-  if (!isRuleOn(state, 'voteStickiness')) return false;
-  const { leader, membership } = new Reach(run, state);
-  return leader !== undefined && membership.servers[server - 1]?.exit === 'removed';
-}
+/**
+ * Recognises the further campaigns of removed servers, which a cluster with a working leader ignores. It serves one search
+ * that goes back through the events, and ends at a change of leader. Reading an earlier state is slow, so it seldom does.
+ */
+export class IgnoredCampaigns {
+  readonly #run: Run;
+  /** For each server that was found to be ignored, the id of an event since which nothing has changed that. */
+  readonly #since = new Map<number | null, number>();
 
-/** Whether an event starts such a campaign, or answers it. A member's vote for it is always news. */
-export function isOfIgnoredCampaign(run: Run, event: EventView): boolean {
-  if (event.kind !== 'voteDenied' && event.kind !== 'voteGranted') return isIgnoredCampaign(run, event);
-  if (event.kind === 'voteGranted' && !isOutside(stateAt(run, event.step).frame(), event.server)) return false;
-  const [campaign] = run.lastEvents({ until: event.id, server: event.data.candidate, kinds: CAMPAIGNS });
-  return campaign !== undefined && isIgnoredCampaign(run, campaign);
+  constructor(run: Run) {
+    this.#run = run;
+  }
+
+  /** Whether an event starts such a campaign, answers it or ends it. A member's vote for it is always news. */
+  includes(event: EventView): boolean {
+    const run = this.#run;
+    const { kind, data, id, server, step } = event;
+    const isKnown = id > (this.#since.get(server) ?? id);
+    if (kind === 'becomeFollower') return isKnown;
+    if (kind !== 'voteDenied' && kind !== 'voteGranted') return this.#isIgnored(event);
+    const [campaign] = run.lastEvents({ until: id, server: data.candidate, kinds: CAMPAIGNS });
+    if (!campaign || !this.#isIgnored(campaign)) return false;
+    return kind === 'voteDenied' || isKnown || isOutside(stateAt(run, step).frame(), server);
+  }
+
+  #isIgnored({ id, kind, server, step }: EventView): boolean {
+    const run = this.#run;
+    if (!server || !CAMPAIGNS.includes(kind)) return false;
+    const [earlier] = run.lastEvents({ until: id, server, kinds: [...CAMPAIGNS, ...REPLICATION] });
+    if (!earlier || !CAMPAIGNS.includes(earlier.kind)) return false;
+    if (earlier.id > (this.#since.get(server) ?? id)) return true;
+    if (!isOutside(stateAt(run, earlier.step).frame(), server)) return false;
+    const state = stateAt(run, step);
+    if (!isRuleOn(state, 'voteStickiness')) return false;
+    const { leader, membership } = new Reach(run, state);
+    if (!leader || membership.servers[server - 1]?.exit !== 'removed') return false;
+    this.#since.set(server, run.lastEvents({ until: id, kinds: CONDITIONS })[0]?.id ?? id);
+    return true;
+  }
 }
 
 /** Returns a function that finds the latest event of some kinds, apart from ignored campaigns. It checks each event only once. */
@@ -46,8 +69,9 @@ export function newsFinder(kinds: Kinds): (run: Run) => EventView | undefined {
     if (!latest) return undefined;
     const { branch } = run.frame().header;
     const known = last?.run === run && last.branch === branch ? last : undefined;
+    const ignored = new IgnoredCampaigns(run);
     let found: EventView | undefined = latest;
-    while (found && found.id !== known?.from && isIgnoredCampaign(run, found))
+    while (found && found.id !== known?.from && ignored.includes(found))
       found = run.lastEvents({ until: found.id, kinds })[0];
     if (known && found?.id === known.from) found = known.found;
     last = { run, branch, from: latest.id, found };

@@ -192,3 +192,12 @@ test('the console has the stops of the Sandbox as an option', async () => {
     expect(sentence(run)).toContain('S4 installs');
   }
 });
+
+test('Previous change passes many ignored campaigns without reading the state at each', async () => {
+  const run = await start([{ type: 'changeMembership', voters: [1, 2, 3] }, 100, SNAPSHOT, 1_000]);
+  const previous = findPreviousChange(run, 'sandbox');
+  run.advance(5_000);
+  const at = vi.spyOn(run, 'at');
+  expect(findPreviousChange(run, 'sandbox')).toBe(previous);
+  expect(at.mock.calls.length).toBeLessThan(50);
+});
