@@ -69,7 +69,7 @@ test('the request form has visible labels and leaves the stage uncovered', async
   const [form, stage] = await Promise.all(
     ['.tool-sheet', '[data-slot="stage"]'].map((part) => element.locator(part).boundingBox()),
   );
-  expect(Number(stage?.x) + Number(stage?.width)).toBeLessThanOrEqual(Number(form?.x));
+  expect(Number(form?.x) + Number(form?.width)).toBeLessThanOrEqual(Number(stage?.x));
 });
 
 test('the address chooses the layout, whichever the restored session had', async () => {
