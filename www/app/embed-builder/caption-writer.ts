@@ -5,20 +5,23 @@ import { languageIn, type Strings } from '../../src/i18n/index.js';
 import type { RecordedMove } from '../../src/model/directed-move.js';
 import { logHas } from '../../src/model/milestones/index.js';
 import { eventsOfStep } from '../../src/model/step-events.js';
-import { CAPTION_WORDS, POST_WORDS } from '../../src/moves/caption-words.js';
-import { describeDirected, directedWords } from '../../src/moves/direct/describe.js';
-import { type StagedEntry, stagedEntries } from '../../src/moves/direct/staged-entries.js';
-import { describeLostElection, describeSplitVote } from '../../src/moves/election-news.js';
-import { describeCluster, narrate, type UserMove } from '../../src/moves/narrate.js';
-import { requestsOf } from '../../src/moves/request-news.js';
-import { pickSentences, type Sentence, say, type Topic } from '../../src/moves/sentences.js';
-import { type Names, Situation } from '../../src/moves/situation.js';
-import { isOverwritten } from '../../src/moves/write-news.js';
+import { type StagedEntry, stagedEntries } from '../../src/moves/staging/staged-entries.js';
+import { CAPTION_WORDS, POST_WORDS } from '../../src/narration/moves/caption-strings.js';
+import { describeLostElection, describeSplitVote } from '../../src/narration/moves/elections.js';
+import { describeCluster, narrate, type UserMove } from '../../src/narration/moves/narrate.js';
+import { requestsOf } from '../../src/narration/moves/requests.js';
+import { pickSentences, type Sentence, say, type Topic } from '../../src/narration/moves/sentences.js';
+import { type Names, Situation } from '../../src/narration/moves/situation.js';
+import { describeDirected, directedWords } from '../../src/narration/moves/staging/describe.js';
+import { isOverwritten } from '../../src/narration/moves/writes.js';
+import { describeStep } from '../../src/narration/steps/describe-step.js';
 import { TRAFFIC_CLIENT } from '../../src/state/operator.js';
 import { pictureKey } from '../../src/state/story/story-pictures.js';
-import { describeStep } from '../../src/steps/describe-step.js';
 import type { Caption } from './annotations.js';
 import { type TurningPoint, TurningPoints } from './turning-points.js';
+
+/** The reader of a post cannot act on advice. */
+const NO_ADVICE = { offersHeal: false, offersRestart: false };
 
 /** What is told at the step of a turning point. */
 const TOPICS_AT: Record<Exclude<TurningPoint['type'], 'electionLost' | 'splitVote'>, readonly Topic[]> = {
@@ -76,7 +79,7 @@ export class CaptionWriter {
 
   /** Describes the cluster as it is at step `end`. Without a move, the way to the first leader is all there is to see. */
   addOpening(end: number, isWholePost: boolean): void {
-    const describe = (): Sentence[] => describeCluster(this.#run, this.#t, false, false).sentences;
+    const describe = (): Sentence[] => describeCluster(this.#run, this.#t, NO_ADVICE).sentences;
     if (isWholePost) {
       this.#run.seek(0);
       this.#add('', describe());
@@ -92,7 +95,7 @@ export class CaptionWriter {
     const start = move.step + move.actions.length;
     this.#moveSteps.add(start);
     this.#run.seek(start);
-    const first = narrate(this.#run, move, this.#t, false, false);
+    const first = narrate(this.#run, move, this.#t, NO_ADVICE);
     const [action] = move.actions;
     const isRequest = Boolean(first && action && 'client' in action);
     if (!first) this.#add(describeStep(this.#run, start, this.#t));
@@ -120,7 +123,7 @@ export class CaptionWriter {
     this.#lastNarrated = undefined;
     this.#run.seek(move.end);
     const [summary = '', ...details] = describeDirected(this.#run, move, this.#t);
-    const { sentences } = describeCluster(this.#run, this.#t, false, false, move.begin);
+    const { sentences } = describeCluster(this.#run, this.#t, { ...NO_ADVICE, since: move.begin });
     const rivals =
       move.move.kind === 'elect' ? say('detail', ...only(sentences, ['rival']).map(({ text }) => text)) : [];
     this.#add(summary, [...say('detail', ...details), ...only(sentences, ['violation', 'request']), ...rivals]);
@@ -148,7 +151,7 @@ export class CaptionWriter {
     // Equal last entries prove equal logs only while Raft's guarantees hold.
     if (leader && equal.length > 0 && now.isSafe)
       this.#add('', say('leader', this.#words.sameLogs(now.name(leader), now.names(equal), equal.length)));
-    else this.#add('', describeCluster(this.#run, this.#t, false, false).sentences);
+    else this.#add('', describeCluster(this.#run, this.#t, NO_ADVICE).sentences);
   }
 
   /** A client's write has its own sentence, which does not say that a majority stored it. */
@@ -176,7 +179,7 @@ export class CaptionWriter {
   #addTurningPoint(point: TurningPoint): void {
     this.#run.seek(point.step);
     if (point.type !== 'splitVote' && point.type !== 'electionLost') {
-      const { sentences } = describeCluster(this.#run, this.#t, false, false, point.step - 1);
+      const { sentences } = describeCluster(this.#run, this.#t, { ...NO_ADVICE, since: point.step - 1 });
       this.#add('', only(sentences, TOPICS_AT[point.type]));
       return;
     }
@@ -191,7 +194,7 @@ export class CaptionWriter {
     for (const [i, action] of move.actions.entries()) {
       const request: UserMove = { step: move.step + i, actions: [action] };
       const start = move.step + move.actions.length;
-      const tell = () => narrate(this.#run, request, this.#t, false, false);
+      const tell = () => narrate(this.#run, request, this.#t, NO_ADVICE);
       const explain = (): Sentence[] => only(tell()?.sentences, ['answer', 'obstacle']);
       const answered = 'client' in action ? this.#points.answerStep(action.client, request.step + 1) : undefined;
       if (answered === undefined) this.#waiting.push(request);
@@ -213,8 +216,8 @@ export class CaptionWriter {
     const move = this.#lastNarrated;
     const topics: readonly Topic[] = move?.actions[0]?.type === 'snapshot' ? ['answer', 'snapshot'] : STATE_TOPICS;
     const describe = (): Sentence[] => {
-      const narration = move && narrate(this.#run, move, this.#t, false, false);
-      return only((narration ?? describeCluster(this.#run, this.#t, false, false, start)).sentences, topics);
+      const narration = move && narrate(this.#run, move, this.#t, NO_ADVICE);
+      return only((narration ?? describeCluster(this.#run, this.#t, { ...NO_ADVICE, since: start })).sentences, topics);
     };
     const hasChanged = this.#seekFirstLike(start, end, describe) > start;
     this.#add('', hasChanged || tellsUnchanged ? describe() : only(describe(), ['obstacle']));
@@ -226,7 +229,7 @@ export class CaptionWriter {
   }
 
   #situation(move: UserMove = { step: this.#run.frame().header.step, actions: [] }): Situation {
-    return new Situation(this.#run, move, this.#t, false, false);
+    return new Situation(this.#run, move, this.#t, NO_ADVICE);
   }
 
   /** Bisects for the step at which `read` begins to return what it does at `end`. Seeks there, and returns that step. */

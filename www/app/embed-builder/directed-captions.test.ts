@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { Cluster } from '../../src/engine.js';
 import type { Language } from '../../src/i18n/index.js';
-import { direct } from '../../src/moves/direct/direct.js';
+import { direct } from '../../src/moves/staging/direct.js';
 import { embedPageUrl } from '../../src/state/embedding.js';
 import { openCluster } from '../../src/testing/open-cluster.js';
 import { WRITE } from '../../src/testing/sandbox-steps.js';

@@ -3,8 +3,8 @@
 import type { Action, Cluster } from '../../src/engine.js';
 import type { RecordedMove } from '../../src/model/directed-move.js';
 import { eventsOfStep } from '../../src/model/step-events.js';
-import { directedMoves } from '../../src/moves/direct/recorded.js';
-import type { UserMove } from '../../src/moves/narrate.js';
+import { directedMoves } from '../../src/moves/staging/recorded.js';
+import type { UserMove } from '../../src/narration/moves/narrate.js';
 import { TRAFFIC_CLIENT } from '../../src/state/operator.js';
 
 /** A directed move stands for all the actions between its notes. */

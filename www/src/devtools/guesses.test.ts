@@ -3,8 +3,8 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { attach } from '../devtools.js';
 import { Cluster, RaftError } from '../engine.js';
-import { direct } from '../moves/direct/direct.js';
-import { nextChange } from '../steps/changes.js';
+import { nextChange } from '../moves/next-change/changes.js';
+import { direct } from '../moves/staging/direct.js';
 
 let warnings: string[];
 let lines: string[];

@@ -6,9 +6,10 @@ import { Random } from '../exercises/random.js';
 import { en } from '../i18n/en/index.js';
 import { zh } from '../i18n/zh/index.js';
 import { isSpare } from '../model/index.js';
+import { withWholePress } from '../narration/moves/button-press.js';
+import { narrate, type UserMove } from '../narration/moves/narrate.js';
 import { openCluster } from '../testing/open-cluster.js';
 import { testSample } from '../testing/sample.js';
-import { narrate, type UserMove } from './narrate.js';
 import { moveOn } from './offer.js';
 import { makeMove } from './play.js';
 import { compileButtons } from './press.js';
@@ -26,7 +27,7 @@ async function figure(text: string, buttons: string[]) {
 
 function captionOf(cluster: Cluster, moves: UserMove[], t = en): string {
   const { step } = cluster.frame().header;
-  const narration = narrate(cluster, moves.findLast((move) => move.step < step) as UserMove, t);
+  const narration = narrate(cluster, moves.findLast((move) => move.step < step) as UserMove, t, { withWholePress });
   return `${narration?.move} ${narration?.result}`.replace('You pressed “B”. ', '');
 }
 
@@ -139,8 +140,10 @@ test('a server that has not been added cannot be promoted', async () => {
 test('a restart is advised only if the reader can tap a server', async () => {
   const { cluster, press } = await figure(THREE, ['crash S2 S3']);
   const [move] = press(0) as [UserMove];
-  expect(narrate(cluster, move, en, false, true)?.result).toMatch(/Restart one more\.$/);
-  expect(narrate(cluster, move, en, false, false)?.result).toMatch(/needed for a majority\.$/);
+  expect(narrate(cluster, move, en, { offersHeal: false })?.result).toMatch(/Restart one more\.$/);
+  expect(narrate(cluster, move, en, { offersHeal: false, offersRestart: false })?.result).toMatch(
+    /needed for a majority\.$/,
+  );
 });
 
 test('a wait takes its time, or five election timeouts if no leader can be elected', async () => {

@@ -20,7 +20,6 @@ import type { Button, ButtonCommand, SimpleWait } from '../text-form/script.js';
 import { MAX_ELECTIONS } from '../text-form/timing.js';
 import { canCompact } from './offer.js';
 import { attempt, settle } from './play.js';
-import { withWholePress } from './press-news.js';
 import { changesNothing, type UserMove } from './user-move.js';
 
 /** As in a script, the next command follows one of these at once, without waiting for the cluster to settle. */
@@ -72,7 +71,7 @@ function press(cluster: Cluster, { label, commands }: Button): UserMove[] {
   const begin = (actions: Action[]): UserMove => ({
     step: cluster.frame().header.step,
     actions,
-    button: { label, earlier: [...moves], withWholePress },
+    button: { label, earlier: [...moves] },
   });
   let skipsSettling = false;
   for (const command of commands) {

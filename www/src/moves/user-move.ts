@@ -6,7 +6,6 @@ import type { Configuration } from '../model/configurations.js';
 import type { Action, FrameServer } from '../model/index.js';
 import { Reach } from '../model/reach/reach.js';
 import { stateAt } from '../model/step-events.js';
-import type { News, Situation } from './situation.js';
 
 /** One or more actions of the same type that the user has made at once. */
 export interface UserMove {
@@ -18,12 +17,7 @@ export interface UserMove {
   /** Why the engine refused the actions, if it did. */
   refused?: Refusal['type'];
   /** Set if the move is part of a press of an author's button. `earlier` are the moves of that press before this one. */
-  button?: {
-    label: string;
-    earlier: readonly UserMove[];
-    /** It comes with the move, so that only a figure with buttons downloads it. */
-    withWholePress(now: Situation, current: News): News;
-  };
+  button?: { label: string; earlier: readonly UserMove[] };
   /** What a button waits for. Such a move has no actions. */
   wait?: 'time' | 'leader';
 }

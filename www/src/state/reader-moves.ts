@@ -8,8 +8,8 @@ import { checkAllow, parseAllow } from '../model/allow.js';
 import type { FrameServer } from '../model/index.js';
 import { type Position, startOf } from '../model/story.js';
 import { checkPlayable } from '../moves/check.js';
-import type { Narration } from '../moves/narrate.js';
 import { type MoveRequest, moveOn, whyUnavailable } from '../moves/offer.js';
+import type { Narration } from '../narration/moves/narrate.js';
 import { type ButtonLine, buttonsIn, changeMembership } from '../text-form/button-line.js';
 import { failureOf, isLoadFailure, loadModule } from './failure.js';
 import type { MovePlayback, Original } from './playback/moves.js';
@@ -23,10 +23,10 @@ const MAX_BRANCHES = 50;
 
 /** Downloads everything that a move needs. */
 export async function loadEngine(hasButtons: boolean) {
-  const buttons = hasButtons ? import('../moves/press.js') : undefined;
-  const code = loadModule(Promise.all([import('./playback/moves.js'), import('./workbench.js'), buttons]));
-  const [[moves, { Workbench }, press]] = await Promise.all([code, completeEngine()]);
-  return { ...moves, Workbench, compileButtons: press?.compileButtons };
+  const buttonCode = hasButtons ? import('./playback/press-buttons.js') : undefined;
+  const code = loadModule(Promise.all([import('./playback/moves.js'), import('./workbench.js'), buttonCode]));
+  const [[moves, { Workbench }, buttons]] = await Promise.all([code, completeEngine()]);
+  return { ...moves, Workbench, buttons };
 }
 
 export class ReaderMoves {
@@ -162,9 +162,9 @@ export class ReaderMoves {
     store.player?.pause();
     this.hasFailed.value = false;
     try {
-      const { MovePlayback, takeOver, Workbench, compileButtons } = await loadEngine(this.buttons.length > 0);
+      const { MovePlayback, takeOver, Workbench, buttons } = await loadEngine(this.buttons.length > 0);
       if (generation !== this.#generation || !store.run) return;
-      const presses = compileButtons?.(this.#script()) ?? [];
+      const presses = buttons?.compileButtons(this.#script()) ?? [];
       const cluster = await takeOver(store.run);
       const { run, playback } = store;
       if (generation !== this.#generation || !run) return cluster.dispose();
@@ -173,6 +173,7 @@ export class ReaderMoves {
       const allowed = parseAllow(this.#attribute('allow') ?? '');
       this.#playback = new MovePlayback(store, cluster, original, {
         presses,
+        withWholePress: buttons?.withWholePress,
         offersHeal: allowed.includes('partition'),
         offersRestart: allowed.includes('crash'),
       });

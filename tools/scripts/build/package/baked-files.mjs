@@ -32,7 +32,7 @@ export const ALL_PARTS = {
   // A figure with `allow`, besides the wasm.
   play: ['shell/playable', 'state/playback/moves', 'state/workbench'],
   // An author's buttons, with the parser of the text form.
-  buttons: ['moves/press'],
+  buttons: ['state/playback/press-buttons'],
   // The first download of a figure that needs the engine, besides the wasm.
   live: ['shell/application', 'i18n/en/index', 'engine/module', 'text-form/index'],
 };

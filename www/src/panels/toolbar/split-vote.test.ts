@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import { direct } from '../../moves/direct/direct.js';
+import { direct } from '../../moves/staging/direct.js';
 import { splitVoteOffer } from './split-vote.js';
 
 test.each([

@@ -3,7 +3,7 @@ import type { Commands } from '../../model/commands.js';
 import type { FrameServer } from '../../model/index.js';
 import { isUp } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
-import { whyNotOffered } from '../../moves/direct/offer.js';
+import { whyNotOffered } from '../../moves/staging/offer.js';
 
 /** What the item for a split vote sends, and whether it applies. Under a working leader, it crashes that leader first. */
 export function splitVoteOffer(run: Run): { move: Commands['direct']; isEnabled: boolean } {

@@ -5,9 +5,15 @@ import type { Run } from '../../engine/run.js';
 import type { Cluster } from '../../engine.js';
 import type { Words } from '../../model/index.js';
 import type { Story } from '../../model/story.js';
-import { describeCluster, type Narration, narrate, type UserMove } from '../../moves/narrate.js';
 import type { MoveRequest } from '../../moves/offer.js';
 import { findScriptKey, makeMove } from '../../moves/play.js';
+import {
+  describeCluster,
+  type Narration,
+  type NarrationOptions,
+  narrate,
+  type UserMove,
+} from '../../narration/moves/narrate.js';
 import { MAX_SPEED } from '../../player.js';
 import type { Store } from '../store.js';
 import { moveTo, positionOf } from '../story/pacing.js';
@@ -24,11 +30,9 @@ export interface Original {
 }
 
 /** The optional moves that a figure offers. */
-export interface Offer {
+export interface Offer extends NarrationOptions {
   /** What each of the author's buttons does. */
   presses: readonly ((cluster: Cluster) => UserMove[])[];
-  offersHeal: boolean;
-  offersRestart: boolean;
 }
 
 /**
@@ -68,11 +72,7 @@ export class MovePlayback extends Playback {
     const { run, store } = this;
     const { step } = run.frame().header;
     const move = this.story && this.#moves.findLast((one) => one.step < step);
-    const { offersHeal, offersRestart } = this.#offer;
-    return (
-      (move && narrate(run, move, store.t, offersHeal, offersRestart)) ??
-      describeCluster(run, store.t, offersHeal, offersRestart)
-    );
+    return (move && narrate(run, move, store.t, this.#offer)) ?? describeCluster(run, store.t, this.#offer);
   }
 
   override get caption(): Words {
@@ -101,8 +101,7 @@ export class MovePlayback extends Playback {
     const given = this.known?.given;
     this.#moves = [...earlier, ...moves];
     moveTo(paced, last);
-    const { offersHeal, offersRestart } = this.#offer;
-    const { move: said = '', result = '' } = narrate(cluster, lastMove, store.t, offersHeal, offersRestart) ?? {};
+    const { move: said = '', result = '' } = narrate(cluster, lastMove, store.t, this.#offer) ?? {};
     store.host.announce('move', `${said} ${result}`);
     if (!showsResult) cluster.seek(move.step + Math.max(1, move.actions.length));
     this.#latest.value = { branch, headStep, moments: [], stops: [], knots, rest: last, ...(given && { given }) };

@@ -1,0 +1,153 @@
+// Finds the steps at which Next change and Previous change stop. Heartbeats and other routine steps lie between them.
+
+import type { Cluster } from '../../engine/cluster.js';
+import { type Frame, type FrameMessage, MESSAGE_KIND, ROLE } from '../../engine/frame.js';
+import type { Run } from '../../engine/run.js';
+import type { Action, EventView } from '../../model/index.js';
+import { eventsOfStep, isVisibleStep, stateAt } from '../../model/step-events.js';
+import { longestTimeoutMs } from '../../model/timeouts.js';
+import { IgnoredCampaigns, isOutside } from './removed-campaigns.js';
+import { reaches, snapshotStageOf } from './snapshot-stages.js';
+
+/**
+ * `basic` are the stops of `raft.nextChange()`, which must stay as released. `sandbox` adds the stages of a snapshot and a
+ * learner that has caught up, and leaves out a removed server's ignored campaigns.
+ */
+export type Stops = 'basic' | 'sandbox';
+
+/** A search gives up after this many of the longest election timeouts, or after this many steps. */
+const MAX_TIMEOUTS = 2;
+const MAX_STEPS = 2_000;
+/** So many further steps may be needed to find one that shows something. */
+const MAX_EXTRA_STEPS = 50;
+const MAX_BATCH = 512;
+
+/** The events that may be a change. */
+const KINDS: readonly EventView['kind'][] = [
+  'becomePreCandidate',
+  'becomeCandidate',
+  'becomeLeader',
+  'becomeFollower',
+  'voteGranted',
+  'voteDenied',
+  'entriesAppended',
+  'entriesTruncated',
+  'commitAdvanced',
+  'snapshotInstalled',
+  'returned',
+  'crashed',
+  'restarted',
+  'acted',
+  'violated',
+];
+const SNAPSHOT_KINDS: typeof KINDS = ['logCompacted', 'appendRejected', 'progressChanged', 'delivered'];
+const FAULTS: readonly Action['type'][] = ['partition', 'cut', 'heal', 'pause', 'resume'];
+
+/**
+ * Steps to the next change. It never looks ahead, because an action before a recorded step would start a branch.
+ *
+ * `step` executes one step, and returns `false` to end the search with `stopped`. The time limit does not count recorded
+ * steps or the waits of a script.
+ */
+export function nextChange(
+  cluster: Cluster,
+  stops: Stops = 'basic',
+  step = (): boolean => cluster.step(),
+): 'changed' | 'stopped' | 'gaveUp' {
+  const { timeMs, endTimeMs } = cluster.frame().header;
+  const deadlineMs = Math.max(timeMs, endTimeMs) + MAX_TIMEOUTS * longestTimeoutMs(cluster);
+  const lines = cluster.experiment.script?.length ?? 0;
+  let extraSteps = stops === 'sandbox' ? MAX_EXTRA_STEPS : 0;
+  for (let steps = 1; ; steps++) {
+    const since = cluster.frame().header.events;
+    if (!step()) return 'stopped';
+    if (lastChange(cluster, stops, since, cluster.frame().header.events)) return 'changed';
+    const isOver =
+      steps >= MAX_STEPS || (cluster.frame().header.timeMs >= deadlineMs && cluster.linesCarriedOut() >= lines);
+    if (isOver && (extraSteps-- === 0 || showsMembers(cluster))) return 'gaveUp';
+  }
+}
+
+/** Whether the current step shows something, and involves neither a spare nor a removed server. */
+function showsMembers(run: Run): boolean {
+  const { step } = run.frame().header;
+  const involved = eventsOfStep(run, step).flatMap(({ kind, data, server }) =>
+    kind === 'delivered' || kind === 'lost' ? [data.from, data.to] : [server],
+  );
+  return isVisibleStep(run, step) && !involved.some((server) => isOutside(run.frame(), server));
+}
+
+/** The step of the last change before the current step, or 0 if there is none. It does not move the run. */
+export function findPreviousChange(run: Run, stops: Stops = 'basic'): number {
+  const { step } = run.frame().header;
+  return step === 0 ? 0 : (lastChange(run, stops, 0, run.at(step - 1).frame().header.events)?.step ?? 0);
+}
+
+/** The last change among the events from `since` up to, but not including, `until`. */
+function lastChange(run: Run, stops: Stops, since: number, until: number): EventView | undefined {
+  const [kinds, isStop] =
+    stops === 'sandbox' ? [sandboxKinds(run), sandboxTest(new IgnoredCampaigns(run))] : [KINDS, isChange];
+  // The change is usually near, but may lie behind thousands of deliveries, so the batches grow.
+  for (let [end, limit] = [until, 1]; ; limit = Math.min(2 * limit, MAX_BATCH)) {
+    const events = run.lastEvents({ since, until: end, kinds, limit });
+    const change = events.find((event) => isStop(run, event));
+    const oldest = events.at(-1);
+    if (change || !oldest) return change;
+    end = oldest.id;
+  }
+}
+
+/** Deliveries are many, so they are searched only if there is a snapshot. */
+function sandboxKinds(run: Run): typeof KINDS {
+  const hasSnapshot = run.frame().servers.some(({ lastIncludedIndex }) => lastIncludedIndex > 0);
+  return [...KINDS, 'caughtUp', ...(hasSnapshot ? SNAPSHOT_KINDS : [])];
+}
+
+function sandboxTest(ignored: IgnoredCampaigns): typeof isChange {
+  return (run, event) =>
+    SNAPSHOT_KINDS.includes(event.kind)
+      ? snapshotStageOf(run, event) !== undefined
+      : !ignored.includes(event) && isChange(run, event);
+}
+
+/** Of a broadcast, only the last arrival is a change. */
+function isChange(run: Run, { kind, data, server, step }: EventView): boolean {
+  const isLeaderAt = (at: number) => stateAt(run, at).frame().servers[(server ?? 0) - 1]?.role === ROLE.leader;
+  const isLast = (isOfRound: (message: FrameMessage) => boolean) => {
+    const frame = stateAt(run, step).frame();
+    return !frame.messages
+      .slice(0, frame.header.messages)
+      .some((m) => isOfRound(m) && m.arrivesMs >= 0 && reaches(frame, m.from, m.to));
+  };
+  switch (kind) {
+    case 'becomeFollower':
+      return step > 0 && isLeaderAt(step - 1);
+    case 'voteGranted':
+    case 'voteDenied':
+      return isLast(asksForVote);
+    case 'entriesAppended':
+      return isLeaderAt(step) || isLast(bringsEntries);
+    case 'commitAdvanced':
+      return isLeaderAt(step) || isLastToCommit(stateAt(run, step).frame(), server ?? 0, data.to);
+    case 'returned':
+      // A write is answered when it is committed, but a read changes no log.
+      return data.client !== null && data.ask === 'get';
+    case 'acted':
+      return FAULTS.includes(data.type);
+    default:
+      return true;
+  }
+}
+
+const asksForVote = ({ kind }: FrameMessage): boolean =>
+  kind === MESSAGE_KIND.requestVote || kind === MESSAGE_KIND.preVote;
+
+const bringsEntries = ({ kind, entries }: FrameMessage): boolean => kind === MESSAGE_KIND.appendEntries && entries > 0;
+
+/** A commit index may wait for a heartbeat, so this asks the other followers that store the entry, and not the network. */
+function isLastToCommit(frame: Frame, follower: number, index: number): boolean {
+  const leader = frame.servers[follower - 1]?.leader ?? 0;
+  return frame.servers
+    .filter((one) => one.member !== 0 && one.leader === leader && reaches(frame, leader, one.id))
+    .every(({ lastIndex, commitIndex }) => lastIndex < index || commitIndex >= index);
+}

@@ -1,0 +1,80 @@
+// Extends the sentences about a button's current command to the whole press.
+
+import { isWrite } from '../../model/milestones/index.js';
+import { isCandidate, isUp } from '../../model/reach/connectivity.js';
+import { describeCompaction, describeState } from './cluster.js';
+import { describeStepDown } from './elections.js';
+import { describeUnreached } from './links.js';
+import { describeAnswer, describeRefusal, isFailedOrStale, type Request, requestsOf } from './requests.js';
+import { type Sentence, say } from './sentences.js';
+import type { News, Situation } from './situation.js';
+import { describeOutlook, describeUnconfirmedWrites, hasTakenEffect, isOverwritten } from './writes.js';
+
+export function withWholePress(now: Situation, current: News): News {
+  const { moves, actions, network, words } = now;
+  const hasWaited = moves.some(({ wait }) => wait);
+  const earlier = moves.slice(0, -1);
+  const requests = earlier.flatMap((move) => requestsOf(now, move));
+  const isCompacting = !now.move.refused && now.move.actions[0]?.type === 'snapshot';
+  const affectsCluster = actions.some((one) => one.type !== 'snapshot' && !('client' in one));
+  const state = isCompacting && (affectsCluster || hasWaited) ? describeState(now, '') : undefined;
+  const told = [...(state?.sentences ?? []), ...current.sentences];
+  const elected = moves.length > 1 && network.leader && now.isNew(network.leader) && now.name(network.leader);
+  const restarted = now.since('leaderCrashed').find(({ server }) => isUp(now.server(server)));
+  return {
+    move: current.move,
+    sentences: [
+      ...describeAnswers(now, requests),
+      ...(requests.length > 0 ? describeUnconfirmedWrites(now) : []),
+      ...say('snapshot', earlier.some((move) => move.actions[0]?.type === 'snapshot') && describeCompaction(now)),
+      ...(hasWaited ? [...say('elections', describeElections(now)), ...describeStepDown(now)] : []),
+      ...say('stepDown', restarted && words.restartedLeader(now.name(restarted.server))),
+      ...told,
+      ...say('newLeader', elected && !told.some(({ text }) => text.includes(elected)) && words.newLeader(elected)),
+      ...say('detail', ...(now.concernsLinks ? describeUnreached(now) : [])),
+    ],
+    isProblem: current.isProblem || requests.some(isFailedOrStale) || Boolean(state?.isProblem) || keepsChanging(now),
+  };
+}
+
+/** Gives the answers to requests, the bad ones first. Writes with the same answer share a sentence. */
+function describeAnswers(now: Situation, all: readonly Request[]): Sentence[] {
+  const { words } = now;
+  const requests = all
+    .filter(({ call, answer }) => !isOverwritten(now, call) && !(answer === 'unanswered' && hasTakenEffect(now, call)))
+    .sort((a, b) => Number(isFailedOrStale(b)) - Number(isFailedOrStale(a)));
+  return requests.flatMap((request) => {
+    const { call, answer, server, isStale } = request;
+    const alike = requests.filter((one) => one.call.kind === 'put' && one.answer === answer).map((one) => one.call);
+    return say(
+      'request',
+      call.kind === 'put' ? words.write(now.entries(alike), answer) : describeAnswer(now, request),
+      describeRefusal(now, request),
+      answer === 'unanswered' && isWrite(call) && alike.length === 1 && describeOutlook(now, call),
+      isStale && server && words.staleAnswer(now.name(server)),
+    );
+  });
+}
+
+/** Whether the current wait has had several leaders, and the latest one cannot expect to stay either. */
+function keepsChanging({ network, move, milestones }: Situation): boolean {
+  if (!move.wait || milestones.of('elected', move.step).length < 2) return false;
+  return !network.leader || network.indirectVoters(network.leader).length > 0;
+}
+
+function describeElections(now: Situation): string | undefined {
+  const { words, move } = now;
+  if (move.wait === 'leader' && now.isUnsettled && !now.network.leader) return words.waitedInVain;
+  const campaigns = now.since('campaigned');
+  const started = new Set(campaigns.flatMap(({ term, preVote }) => (preVote ? [] : term)));
+  const won = new Set(now.since('elected').map(({ term }) => term));
+  if (keepsChanging(now)) return words.keepsChanging(started.size);
+  // The sentence about the new leader covers a single election.
+  if (started.size <= 1 && won.size > 0) return undefined;
+  if (started.size > 1) return words.elections(started.size, [...won].filter((term) => started.has(term)).length);
+  const candidates = campaigns.flatMap(({ server, preVote }) => (preVote && started.size > 0 ? [] : server));
+  const asking = [...new Set(candidates)].sort((a, b) => a - b);
+  if (asking.length > 0)
+    return (started.size > 0 ? words.startedElection : words.onlyPreVotes)(now.names(asking), asking.length);
+  return move.wait && now.network.leader && !now.network.voters.some(isCandidate) ? words.noElection : undefined;
+}

@@ -1,0 +1,186 @@
+// Sentences about the cluster after a move: who leads, what blocks progress, and whether followers have caught up.
+
+import { STATUS } from '../../engine/frame.js';
+import { isJoint } from '../../model/configurations.js';
+import type { FrameServer } from '../../model/index.js';
+import { isCandidate, isUp } from '../../model/reach/connectivity.js';
+import { describeStepDown } from './elections.js';
+import { describeUnreached } from './links.js';
+import { describeMembership } from './membership.js';
+import { type Sentence, say } from './sentences.js';
+import type { News, Situation } from './situation.js';
+import { describeInheritance, describeUnconfirmedWrites } from './writes.js';
+
+const SENDING_SNAPSHOT = 3;
+/** Followers notice these faults only when their election timers run out. */
+const FAULTS: readonly string[] = ['crash', 'partition', 'pause', 'cut'];
+
+/**
+ * Describes the cluster, and what has happened to it since the move. `details` are about the server that the move was aimed
+ * at. They replace the sentence that the leader still leads.
+ */
+export function describeState(now: Situation, move: string, details: readonly string[] = []): News {
+  const obstacle = findObstacle(now);
+  const membership = describeMembership(now, obstacle !== undefined);
+  const news = [...describeStepDown(now), ...describeUnconfirmedWrites(now), ...membership, ...describeSnapshot(now)];
+  const state = obstacle
+    ? [...say('obstacle', obstacle), ...say('advice', membership.length === 0 && suggestRemedy(now))]
+    : describeLeadership(now, details, news);
+  return { move, sentences: [...state, ...news], isProblem: obstacle !== undefined };
+}
+
+/** Explains why the cluster cannot have a working leader until the user acts. `undefined` if it can. */
+export function findObstacle(now: Situation): string | undefined {
+  const { network, words } = now;
+  const { servers } = now.run.frame();
+  if (network.leader) return undefined;
+  if (servers.some((server) => network.canLead(server))) {
+    const stuck = now.isSafe && network.irreplaceableLeader;
+    return stuck ? words.irreplaceable(now.name(stuck)) : undefined;
+  }
+  const running = network.voters.filter(isUp);
+  const tally = network.tally(running);
+  if (tally.have < tally.need) return words.tooFewUp(tally);
+  const [leader] = network.leaders;
+  if (running.length > 1 && running.every((a) => running.every((b) => a === b || network.losesAll(a.id, b.id))))
+    return words.totalLoss(leader && now.name(leader));
+  // With two sets of voters, or with groups that overlap, no group is the largest.
+  if (isJoint(network.configuration) || running.some((server) => network.indirectVoters(server).length > 0)) {
+    return leader && !network.hasQuorum(leader)
+      ? words.reachesTooFew(now.name(leader), network.reachOf(leader))
+      : words.nobodyElectable;
+  }
+  const sides = running.map((server) => network.tally(network.reachedBy(server)));
+  const best = sides.reduce((most, side) => (side.have - side.need > most.have - most.need ? side : most));
+  return best.have < best.need ? words.tooFewConnected(best) : words.nobodyElectable;
+}
+
+function suggestRemedy(now: Situation): string | undefined {
+  const { network, words } = now;
+  const { voters } = network;
+  const tally = network.tally(voters.filter(isUp));
+  const isCut = now.run.frame().hasBadLink;
+  if (tally.have >= tally.need) return isCut && now.offersHeal ? words.pressHeal : undefined;
+  // Advise "restart N servers" only if any N will do. In a joint configuration or with non-voters, it matters which.
+  const isEnough = tally.of === 'servers' && !isCut && !voters.some(({ status }) => status === STATUS.paused);
+  return isEnough && now.offersRestart ? words.restartSome(tally) : undefined;
+}
+
+/** Says who leads. A leader that has not changed is named only if there is no other `news`. */
+function describeLeadership(now: Situation, details: readonly string[], news: readonly Sentence[]): Sentence[] {
+  const { network, words } = now;
+  const { leader } = network;
+  if (!leader) return say('leader', describeElection(now));
+  const name = now.name(leader);
+  const isNew = now.isNew(leader);
+  const leads = isNew ? say('newLeader', words.newLeader(name)) : say('leader', words.leads(name));
+  const rival = network.leaders.find((other) => other !== leader);
+  if (rival) {
+    const isApart = !network.reachedBy(rival).some((server) => network.reachedBy(leader).includes(server));
+    if (isApart && network.hasQuorum(rival)) return say('rival', words.twoLeaders(now.names([rival, leader])));
+    const deposed = network.hasQuorum(rival) ? words.deposed : words.withoutMajority;
+    return [...leads, ...say('rival', deposed(now.name(rival)))];
+  }
+  const has = (...topics: Sentence['topic'][]): boolean => news.some(({ topic }) => topics.includes(topic));
+  const isStuck = (now.isUnsettled || leader.lastTerm < leader.term) && !has('request', 'snapshot');
+  const unfinished = say('detail', isStuck && describeUnfinished(now, leader));
+  const isQuiet = news.length + unfinished.length === 0;
+  if (isNew) {
+    const inheritance = isQuiet && describeInheritance(now, leader);
+    return inheritance ? say('newLeader', inheritance) : [...leads, ...unfinished];
+  }
+  if (has('stepDown')) return has('request', 'snapshot') ? [] : [...leads, ...unfinished];
+  if (details.length > 0 && !has('snapshot')) return [...say('detail', ...details), ...unfinished];
+  // A leader that has just regained its quorum is named beside the other news.
+  if (!isQuiet) return [...(now.before.couldWork ? [] : leads), ...unfinished];
+  const ahead = network.inLaterTerm(leader);
+  if (ahead.length > 0) return say('leader', words.challenged(name, now.names(ahead), ahead.length));
+  const tally = network.reachOf(leader);
+  // Say "still leads" only after a move. Before one, the user may not know who the leader is.
+  const reach = now.move.actions.length > 0 || now.move.button ? words.stillLeads : words.leadsAndReaches;
+  return tally.total > 1 ? say('leader', reach(name, tally)) : leads;
+}
+
+/** Describes a cluster that could elect a leader, but has no working one yet. */
+function describeElection(now: Situation): string {
+  const { network, words } = now;
+  const [former] = network.leaders;
+  if (former && network.hasQuorum(former)) {
+    const ahead = network.inLaterTerm(former);
+    return words.overtaken(now.name(former), now.names(ahead), ahead.length);
+  }
+  const isolated = former && words.withoutMajority(now.name(former));
+  if (now.isUnsettled) return isolated ?? words.noWinner;
+  const candidates = network.voters.filter((server) => isCandidate(server) && network.hasQuorum(server));
+  if (candidates.length > 0) return words.askForVotes(now.names(candidates), candidates.length);
+  const isUnnoticed = now.before.couldWork && now.since('campaigned').length + now.since('steppedDown').length === 0;
+  if (isUnnoticed && now.move.actions.some(({ type }) => FAULTS.includes(type))) return words.othersWait;
+  return isolated ?? words.noLeader;
+}
+
+/** Describes a snapshot that is being sent to a follower, or that a follower has installed since the move. */
+function describeSnapshot(now: Situation): Sentence[] {
+  const { network, run, words } = now;
+  const { leader } = network;
+  const isReceiving = ({ id, lastIndex }: FrameServer, sender: FrameServer): boolean =>
+    lastIndex < sender.lastIncludedIndex && run.frame().progress(sender.id, id).state === SENDING_SNAPSHOT;
+  const receiver = leader && network.reachedBy(leader).find((server) => isReceiving(server, leader));
+  const installed = now.since('snapshotInstalled').at(-1);
+  if (receiver && installed?.step !== run.frame().header.step)
+    return say('snapshot', words.sendsSnapshot(now.name(receiver), now.name(leader)));
+  return say('snapshot', installed && words.sentSnapshot(now.name(installed.server), now.name(installed.sender)));
+}
+
+export function describeCompaction(now: Situation): string {
+  const { words } = now;
+  const asked = now.run
+    .frame()
+    .servers.filter(({ id }) => now.actions.some((one) => one.type === 'snapshot' && one.server === id));
+  if (asked.some(({ takingSnapshot }) => takingSnapshot)) return words.compacting;
+  const compacted = now.since('compacted');
+  const done = asked.filter(({ id }) => compacted.some(({ server }) => server === id));
+  return done.length > 0 ? words.compacted(now.names(done), done.length) : words.notCompacted;
+}
+
+/** In the Sandbox, names the members that the leader cannot reach, and that lack entries which it has just compacted. */
+export function describeSnapshotNeed(now: Situation): string | undefined {
+  const { network, words } = now;
+  const { leader, members } = network;
+  if (!now.isFreePlay || !leader || !now.since('compacted').some(({ server }) => server === leader.id))
+    return undefined;
+  if (!now.actions.some((one) => one.type === 'snapshot' && one.server === leader.id)) return undefined;
+  const reached = network.reachedBy(leader);
+  const behind = members.filter((one) => !reached.includes(one) && one.lastIndex < leader.lastIncludedIndex);
+  return behind.length > 0 ? words.needsSnapshot(now.names(behind), now.name(leader), behind.length) : undefined;
+}
+
+/** Explains why a cluster with a leader has not settled: a member lags behind, or entries are uncommitted. */
+function describeUnfinished(now: Situation, leader: FrameServer): string | undefined {
+  const { network, words } = now;
+  const reached = network.reachedBy(leader);
+  const lagging = network.members.find((one) => isUp(one) && !(reached.includes(one) && hasCaughtUpWith(one, leader)));
+  if (lagging) return describeProgress(now, lagging.id)[0];
+  if (leader.commitIndex === leader.lastIndex) return undefined;
+  return (leader.lastTerm < leader.term ? words.needsWrite : words.unconfirmedEntries)(now.name(leader));
+}
+
+/** Describes whether a running server reaches the leader and has caught up with it. */
+export function describeProgress(now: Situation, id: number): string[] {
+  const { network, words } = now;
+  const { leader, members } = network;
+  const server = now.server(id);
+  if (!leader || leader === server || !isUp(server)) return [];
+  const names = [now.name(server), now.name(leader)] as const;
+  if (!members.includes(server)) return [words.notMember(names[0])];
+  if (!network.reachedBy(leader).includes(server))
+    return describeUnreached(now, now.concernsLinks ? undefined : [server]);
+  if (isCandidate(server)) return [words.askForVotes(names[0], 1)];
+  if (server.term > leader.term) return [words.challenged(names[1], names[0], 1)];
+  if (server.leader === leader.id) return [(hasCaughtUpWith(server, leader) ? words.caughtUp : words.behind)(...names)];
+  // A server forgets its leader when it campaigns.
+  const hasLost = now.since('electionLost').some((one) => one.server === id && one.preVote && one.term > leader.term);
+  return [hasLost ? words.preVoteFailed(...names) : words.waitsForLeader(...names)];
+}
+
+const hasCaughtUpWith = (server: FrameServer, leader: FrameServer): boolean =>
+  server.lastIndex === leader.lastIndex && server.lastTerm === leader.lastTerm;

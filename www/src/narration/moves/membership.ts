@@ -1,0 +1,115 @@
+// Sentences about a change of membership. They use the same facts as the drawing, from model/membership.ts.
+
+import { ROLE } from '../../engine/frame.js';
+import { isJoint, isMember, isVoter } from '../../model/configurations.js';
+import type { FrameServer } from '../../model/index.js';
+import { isRuleOn } from '../../model/majority.js';
+import { hasSameVoters } from '../../model/membership.js';
+import { isCandidate, isUp } from '../../model/reach/connectivity.js';
+import { describeUnreached } from './links.js';
+import { type Sentence, say } from './sentences.js';
+import type { Situation } from './situation.js';
+
+/**
+ * Describes how the membership has changed since the move, or a change that is in progress.
+ * If `isBlocked`, only a change in progress is described, because the caption already says which voters
+ * are missing.
+ */
+export function describeMembership(now: Situation, isBlocked = false): Sentence[] {
+  const { network, words, before } = now;
+  const { configuration, membership } = network;
+  if (isBlocked) return say('membership', describePendingChange(now));
+  const unaware = describeUnawareOfRemoval(now);
+  const open = describePendingChange(now);
+  if (open) return [...say('membership', describeStage(now), open), ...say('detail', ...unaware)];
+
+  const { servers } = now.run.frame();
+  const removed = servers.filter(
+    ({ id }) => isMember(before.configuration, id) && membership.servers[id - 1]?.exit === 'removed',
+  );
+  const added = servers.filter(({ id }) => isVoter(configuration, id) && !isVoter(before.configuration, id));
+  const learners = servers.filter(
+    ({ id }) => configuration.learners.includes(id) && !before.configuration.learners.includes(id),
+  );
+  const [demoted = [], joining = []] = [true, false].map((voted) =>
+    learners.filter(({ id }) => isVoter(before.configuration, id) === voted),
+  );
+  const learning = joining.filter((server) => network.leader && describeUnreached(now, [server]).length === 0);
+  const waiting = joining.filter((server) => !learning.includes(server));
+  const hasNewVoters =
+    !hasSameVoters(configuration, before.configuration) && hasSameVoters(configuration, membership.agreed);
+  const isPromoted = hasNewVoters && added.length > 0;
+  const isReplaced = isPromoted && removed.length > 0;
+  const changes = say(
+    'membership',
+    isReplaced && words.replaced(now.names(removed), now.names(added), added.length),
+    !isReplaced && removed.length > 0 && words.removed(now.names(removed), removed.length),
+    !isReplaced && isPromoted && words.votes(now.names(added), added.length),
+    demoted.length > 0 && words.demoted(now.names(demoted), demoted.length),
+    learning.length > 0 && words.learning(now.names(learning), learning.length),
+    waiting.length > 0 && !now.move.refused && words.noVoteYet(now.names(waiting), waiting.length),
+  );
+  const needs = hasNewVoters && words.needs(network.tally(network.voters));
+  const lost = changes.length === 0 && isChangeLost(now) && words.sameMembers;
+  return [
+    ...changes,
+    ...say('membership', lost),
+    ...say('detail', ...describeUnreached(now, waiting), ...unaware, needs),
+  ];
+}
+
+/** In the Sandbox, says what the change in progress does at this moment. */
+function describeStage(now: Situation): string | undefined {
+  const { network, words, before } = now;
+  const { configuration, leader } = network;
+  if (!now.isFreePlay || !leader) return undefined;
+  if (isJoint(configuration)) return isJoint(before.configuration) ? undefined : words.jointBegun;
+  if (!isMember(configuration, leader.id)) return words.commitsOwnRemoval(now.name(leader));
+  const joining = configuration.learners.filter((id) => !isMember(before.configuration, id));
+  return joining.length > 0 ? words.joinsAsLearner(now.names(joining), joining.length) : undefined;
+}
+
+/** In the Sandbox: whether the user has asked for a change, and a new leader lacks it. */
+function isChangeLost(now: Situation): boolean {
+  const { configuration, leader } = now.network;
+  const { before, move } = now;
+  const isAsked = now.isFreePlay && !move.refused && move.actions.some(({ type }) => type === 'changeMembership');
+  const isSame =
+    hasSameVoters(configuration, before.configuration) &&
+    `${configuration.learners}` === `${before.configuration.learners}`;
+  return isAsked && isSame && leader !== undefined && now.isNew(leader);
+}
+
+/** Describes a joint configuration, or a change that a running leader has appended but not committed. */
+function describePendingChange(now: Situation): string | undefined {
+  const { network, words, run } = now;
+  if (isJoint(network.configuration)) return words.bothMajorities(network.tally([]));
+  const leader = network.leader ?? network.leaders[0];
+  const open = leader ? run.log(leader.id, leader.commitIndex + 1).entries : [];
+  // Only entries of the leader's term count: a new leader does not know yet what its predecessors have committed.
+  const isOpen = open.some(({ kind, term }) => kind === 'configuration' && term === leader?.term);
+  return isOpen ? words.changeOpen : undefined;
+}
+
+/**
+ * Describes removed servers that still campaign. The leader sends nothing more to a removed server, so that server
+ * usually lacks the entry that removed it. The Sandbox says so only after a move that concerns it, or while it can disrupt.
+ */
+function describeUnawareOfRemoval(now: Situation): string[] {
+  const { network, words, run, before } = now;
+  // After a lost pre-vote it is a follower for a while, and the Sandbox's sentence must not come and go.
+  const hasCampaigned = ({ id }: FrameServer) => now.since('campaigned').some(({ server }) => server === id);
+  const unaware = run
+    .frame()
+    .servers.filter((server) => isUp(server) && network.membership.servers[server.id - 1]?.exit === 'removed')
+    .filter((server) => isCandidate(server) || (now.isFreePlay && server.role !== ROLE.leader && hasCampaigned(server)))
+    .filter((server) => isVoter(network.configurationOf(server), server.id));
+  const describe = (servers: FrameServer[]) =>
+    servers.length > 0 ? [words.unaware(now.names(servers), servers.length)] : [];
+  if (!now.isFreePlay) return describe(unaware);
+  const concerned = unaware.filter(
+    ({ id }) => isMember(before.configuration, id) || now.actions.some((one) => 'server' in one && one.server === id),
+  );
+  const told = network.leader && isRuleOn(run, 'voteStickiness') ? concerned : unaware;
+  return [...describe(told), ...(concerned.length > 0 ? [words.stopRemoved(told.length)] : [])];
+}

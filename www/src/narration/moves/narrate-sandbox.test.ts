@@ -1,0 +1,116 @@
+// The sentences that only the Sandbox's free play has.
+
+import { expect, onTestFinished, test } from 'vitest';
+import type { Action, Cluster } from '../../engine.js';
+import { en } from '../../i18n/en/index.js';
+import { zh } from '../../i18n/zh/index.js';
+import { leaderOf } from '../../model/index.js';
+import { PARTITION, sandboxAfter, WRITE } from '../../testing/sandbox-steps.js';
+import { narrate } from './narrate.js';
+
+/** S2 leads five servers. A second passes after each action. */
+async function after(...actions: Action[]): Promise<Cluster> {
+  const run = await sandboxAfter([]);
+  onTestFinished(() => run.dispose());
+  run.advance(500);
+  for (const action of actions) {
+    run.act(action);
+    run.advance(1_000);
+  }
+  return run;
+}
+
+/** Makes a move. The function that is returned lets time pass, and gives the result. */
+function move(run: Cluster, action: Action): (ms: number, t?: typeof en, isFreePlay?: boolean) => string | undefined {
+  const { step } = run.frame().header;
+  const refused = run.act(action).refused?.reason.type;
+  const made = { step, actions: [action], ...(refused && { refused }) };
+  return (ms, t = en, isFreePlay = true) => {
+    if (ms > 0) run.advance(ms);
+    return narrate(run, made, { ...t, isFreePlay })?.result;
+  };
+}
+
+const remove = (server: number): Action => ({ type: 'changeMembership', remove: server });
+const crash = (server: number): Action => ({ type: 'crash', server });
+const UNAWARE = 'S3 does not know that it was removed, and asks for votes.';
+
+test('a removal says how to stop the campaigns, and later moves do not mention them', async () => {
+  const run = await after();
+  const removal = move(run, remove(3));
+  expect(removal(1_000)).toBe(`S3 is removed. ${UNAWARE} Crash it to stop that.`);
+  expect(removal(0, zh)).toBe('S3 已被移除。S3 不知道自己已被移除，还在请求投票。让它宕机即可停止。');
+  expect(removal(0, en, false)).not.toContain('Crash');
+  const write = move(run, WRITE);
+  expect(write(500)).toBe('4 of 4 voters have a copy.');
+  expect(write(0, en, false)).toContain(UNAWARE);
+  expect(move(run, { type: 'timeout', server: 3 })(100)).toContain(UNAWARE);
+});
+
+test('the sentence stays between the pre-votes of a removed server', async () => {
+  const removal = move(await after({ type: 'setRule', rule: 'preVote', on: true }), remove(3));
+  removal(1_000);
+  for (let i = 0; i < 30; i++) expect(removal(10)).toContain(UNAWARE);
+});
+
+test('a removed server is mentioned while it can disrupt', async () => {
+  expect(move(await after(remove(3)), crash(2))(0)).toContain(UNAWARE);
+  const run = await after(remove(3));
+  run.act({ type: 'setRule', rule: 'voteStickiness', on: false });
+  const write = move(run, WRITE);
+  const told = Array.from({ length: 50 }, () => [write(20), write(0, en, false)]);
+  const asBefore = told.filter(([, elsewhere]) => elsewhere?.includes(UNAWARE));
+  expect(asBefore).not.toEqual([]);
+  for (const [sandbox] of asBefore) expect(sandbox).toContain(UNAWARE);
+});
+
+test('a write says which of two leaders got it', async () => {
+  const run = await after(PARTITION);
+  const { id, term } = leaderOf(run.frame()) ?? { id: 0, term: 0 };
+  const confirmed = move(run, { ...WRITE, server: id });
+  expect(confirmed(200)).toBe(`It went to S${id}, the leader of term ${term}. 3 of 5 servers have a copy.`);
+  expect(confirmed(0, en, false)).toBe('3 of 5 servers have a copy.');
+  const unanswered = move(run, { ...WRITE, client: 'B', server: 2 });
+  for (const ms of [0, 5_000]) expect(unanswered(ms)).toMatch(/^It went to S2, the leader of term 1\./);
+  expect(unanswered(0, zh)).toContain('请求发给了任期 1 的 Leader S2。');
+});
+
+test('the first stage of a change is named at once', async () => {
+  expect(move(await after(), { type: 'changeMembership', addLearner: 6 })(0)).toBe(
+    'S6 joins as a learner, without a vote. The change is not complete yet.',
+  );
+  expect(move(await after(), { type: 'changeMembership', voters: [1, 2, 3] })(0)).toMatch(
+    /^Joint consensus has begun\./,
+  );
+  expect(move(await after(crash(4), WRITE), { type: 'snapshot', server: 2 })(0)).toContain(
+    'S4 lacks some of those entries, so S2 can only send the snapshot.',
+  );
+});
+
+test('a leader that removes itself commits that, and steps down', async () => {
+  const run = await after();
+  const removal = move(run, remove(2));
+  expect(removal(0)).toBe('S2 still leads, to commit its own removal. The change is not complete yet.');
+  expect(removal(60)).toContain('S2 is removed. There is no leader yet.');
+  expect(run.lastEvents({ server: 2, kinds: ['becomeFollower'] })[0]?.data).toMatchObject({
+    reason: { type: 'notAVoter' },
+  });
+  expect(removal(2_000)).toContain(`S2 is removed. S${leaderOf(run.frame())?.id} is the new leader.`);
+});
+
+test('the last voter cannot be removed', async () => {
+  const run = await after({ type: 'changeMembership', voters: [2] });
+  expect(move(run, remove(2))(500)).toMatch(/^One voter must remain\./);
+  expect(run.inspect(2).configuration.voters).toEqual([2]);
+});
+
+test('a change without a majority is not complete, and is lost with its leader', async () => {
+  expect(move(await after(crash(1), crash(3), crash(4)), remove(1))(1_000)).toBe(
+    'Only 2 of 4 voters are up, and 3 are needed for a majority. The change is not complete yet.',
+  );
+  const run = await after();
+  run.act(PARTITION);
+  const removal = move(run, remove(3));
+  expect(removal(0)).toContain('The change is not complete yet.');
+  expect(removal(2_000)).toMatch(/The membership is unchanged\. S\d is the new leader\./);
+});

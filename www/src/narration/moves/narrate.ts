@@ -1,0 +1,174 @@
+// Says what a move has led to. Playable figures and the Sandbox show these sentences.
+
+import type { Run } from '../../engine/run.js';
+import type { Action } from '../../model/index.js';
+import { isCandidate } from '../../model/reach/connectivity.js';
+import { changesNothing, type UserMove } from '../../moves/user-move.js';
+import { describeCompaction, describeProgress, describeSnapshotNeed, describeState } from './cluster.js';
+import { describeForcedElection, describeStepDown } from './elections.js';
+import { describeUnreached } from './links.js';
+import { describeRequests, requestsOf } from './requests.js';
+import { pickSentences, say } from './sentences.js';
+import { type Controls, type Names, type News, Situation } from './situation.js';
+import { GUARANTEES } from './strings.js';
+import { describeLostWrites } from './writes.js';
+
+export type { UserMove };
+
+export interface Narration extends News {
+  /** The most important of `sentences`. */
+  result: string;
+}
+
+export interface NarrationOptions extends Controls {
+  /** Extends the sentences about a button's command to the whole press. Only a figure with buttons downloads it. */
+  withWholePress?: ((now: Situation, current: News) => News) | undefined;
+}
+
+/**
+ * Describes the result of a move at the current step. The run must be on the move's branch. Returns `null` if that step
+ * is before the move, or if there is no sentence for the action.
+ */
+export function narrate(run: Run, move: UserMove, t: Names, options: NarrationOptions = {}): Narration | null {
+  if (run.frame().header.step <= move.step) return null;
+  const now = new Situation(run, move, t, options);
+  const [action] = move.actions;
+  const news = action && 'client' in action ? describeRequests(now) : describeMove(now);
+  return news && finish(now, (move.button && options.withWholePress?.(now, news)) ?? news);
+}
+
+/** Describes the cluster when there is no move to report on, and what has happened to it after the step `since`. */
+export function describeCluster(
+  run: Run,
+  t: Names,
+  { since = run.frame().header.step, ...controls }: Controls & { since?: number } = {},
+): Narration {
+  return narrateCluster(run, { step: since, actions: [] }, t, controls);
+}
+
+/** The same since a move. The state before it is cached, so this suits a caller that asks at every step. */
+export function narrateCluster(run: Run, move: UserMove, t: Names, controls?: Controls): Narration {
+  const now = new Situation(run, move, t, controls);
+  return finish(now, describeState(now, ''));
+}
+
+function finish(now: Situation, news: News): Narration {
+  const all = withBrokenGuarantee(now, news);
+  return { ...all, result: pickSentences(all.sentences).join(now.words.space) };
+}
+
+function describeMove(now: Situation): News | null {
+  const { words } = now;
+  const { actions, button, refused } = now.move;
+  // For a button, take the last action, because its partition may begin by healing an earlier one.
+  const action = button ? actions.at(-1) : actions[0];
+  const move = button ? words.pressed(button.label) : action && describeAction(now, action);
+  if (!move) return null;
+  if (now.move.wait) return describeState(now, move);
+  if (refused || !action) {
+    const isIdle = changesNothing(now.move);
+    const state = describeState(now, move);
+    const reason = say('answer', isIdle ? words.nothingChanged : explainRefusal(now, action));
+    return { move, sentences: [...reason, ...state.sentences], isProblem: state.isProblem || !isIdle };
+  }
+  if (action.type === 'snapshot')
+    return { move, sentences: say('snapshot', describeCompaction(now), describeSnapshotNeed(now)), isProblem: false };
+  const state = describeState(now, move, describeTarget(now, action));
+  if (action.type !== 'timeout' || button) return state;
+  return { ...state, sentences: [...say('elections', describeForcedElection(now, action.server)), ...state.sentences] };
+}
+
+function explainRefusal(now: Situation, action: Action | undefined): string {
+  const { words, network, before } = now;
+  const { refused } = now.move;
+  if (refused !== 'notCaughtUp' || !action || !('addVoter' in action)) return words.refusal(refused);
+  const server = now.server(action.addVoter);
+  if (!network.members.includes(server)) return words.notAdded(now.name(server));
+  const isSilent = before.configuration.learners.includes(server.id) && describeUnreached(now, [server]).length > 0;
+  return isSilent ? words.silentLearner(now.name(server)) : words.refusal(refused);
+}
+
+function describeNewVoters(now: Situation, voters: readonly number[]): string {
+  const { words } = now;
+  const earlier = now.before.configuration.voters;
+  const leaving = earlier.filter((id) => !voters.includes(id));
+  const joining = voters.filter((id) => !earlier.includes(id));
+  if (leaving.length === 0) return joining.length > 0 ? words.add(now.names(joining)) : words.change(now.names(voters));
+  return joining.length > 0 ? words.replace(now.names(leaving), now.names(joining)) : words.remove(now.names(leaving));
+}
+
+/** Says what the user did. `undefined` if there is no sentence for this action. */
+function describeAction(now: Situation, action: Action): string | undefined {
+  const { words } = now;
+  switch (action.type) {
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+    case 'timeout':
+      return words[action.type](now.name(action.server));
+    case 'transferLeadership':
+      return words.transfer(now.name(action.target));
+    case 'partition':
+      return describePartition(now, action.groups);
+    case 'heal':
+    case 'snapshot':
+      return words[action.type];
+    case 'changeMembership': {
+      if ('voters' in action) return describeNewVoters(now, action.voters);
+      if ('remove' in action) return words.remove(now.name(action.remove));
+      if ('demote' in action) return words.demote(now.name(action.demote));
+      if ('addLearner' in action) return words.addLearner(now.name(action.addLearner));
+      const isLearner = now.before.configuration.learners.includes(action.addVoter);
+      return (isLearner ? words.promote : words.add)(now.name(action.addVoter));
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Describes the state of the server that the action was aimed at. */
+function describeTarget(now: Situation, action: Action): string[] {
+  const { words } = now;
+  const { leader } = now.network;
+  if (action.type === 'timeout' && isCandidate(now.server(action.server)))
+    return [words.askForVotes(now.name(action.server), 1)];
+  if (action.type === 'restart' || action.type === 'resume' || action.type === 'timeout')
+    return describeProgress(now, action.server);
+  if (action.type === 'transferLeadership' && leader && leader.id !== action.target) {
+    const isAborted = now.since('transferAborted').some(({ server }) => server === leader.id);
+    return [(isAborted ? words.transferAborted : words.notHandedOver)(now.name(leader))];
+  }
+  if (action.type !== 'cut' && action.type !== 'mend') return [];
+  const follower = leader?.id === action.a ? action.b : leader?.id === action.b ? action.a : undefined;
+  const unreached = describeUnreached(now);
+  return unreached.length === 0 && follower ? describeProgress(now, follower) : unreached;
+}
+
+function describePartition(now: Situation, groups: number[][]): string {
+  const { members } = now.network;
+  const sides = groups.map((group) => members.filter(({ id }) => group.includes(id))).filter(({ length }) => length);
+  const [smaller] = sides.toSorted((a, b) => a.length - b.length);
+  const isTwoSided = sides.length === 2 && sides.flat().length === members.length;
+  return smaller && isTwoSided ? now.words.partition(now.names(smaller)) : now.words.split;
+}
+
+/** Adds the safety violations since the move. A lost write replaces the other news. */
+function withBrokenGuarantee(now: Situation, news: News): News {
+  const { run, words } = now;
+  if (run.frame().header.violations === 0) return news;
+  const lost = describeLostWrites(now);
+  if (lost) return { ...news, sentences: [...say('violation', lost), ...describeStepDown(now)], isProblem: true };
+  // I29 is a stale read, which the sentence about that read already reports.
+  const isReadTold = requestsOf(now, now.move).some(({ isStale }) => isStale);
+  const broken = now.since('violation').filter(({ invariant }) => invariant !== 'I29' || !isReadTold);
+  if (broken.length === 0) return news;
+  const isBroken = (id: string): boolean => broken.some(({ invariant }) => invariant === id);
+  const cause = broken.some(({ hasLyingDisk }) => hasLyingDisk)
+    ? 'lyingDisk'
+    : now.lacksSafetyRule
+      ? 'ruleOff'
+      : 'other';
+  const [kind = cause] = GUARANTEES.find(([, invariants]) => invariants.some(isBroken)) ?? [];
+  return { ...news, sentences: [...say('violation', words.broken[kind]), ...news.sentences], isProblem: true };
+}

@@ -1,0 +1,166 @@
+// Sentences about the requests of a move.
+
+import { STATUS } from '../../engine/frame.js';
+import type { FrameServer } from '../../model/index.js';
+import { type Call, hasLeases, isWrite, type Reply } from '../../model/milestones/index.js';
+import { isUp } from '../../model/reach/connectivity.js';
+import { isStale } from '../../model/stale-reads.js';
+import type { UserMove } from '../../moves/user-move.js';
+import { describeState, findObstacle } from './cluster.js';
+import { describeMembership } from './membership.js';
+import { type Sentence, say } from './sentences.js';
+import type { News, Situation } from './situation.js';
+import type { Answer } from './strings.js';
+import { copiesOf, describeOutlook, isOverwritten } from './writes.js';
+
+/**
+ * To find out whether a read is stale, it is compared with this many operations before it and after it. A later
+ * operation may overlap the read and supply its value. The limits bound the work in a long history.
+ */
+const [EARLIER_OPERATIONS, LATER_OPERATIONS] = [500, 64];
+
+export interface Request {
+  call: Call;
+  answer: Answer;
+  reply: Reply | undefined;
+  /** The server that was asked. */
+  server: FrameServer | undefined;
+  isStale: boolean;
+  asksForLease: boolean;
+}
+
+export function describeRequests(now: Situation): News | null {
+  const [first, second] = requestsOf(now, now.move);
+  if (!first) return null;
+  if (second) return describeTwoRequests(now, first, second);
+  const explanation = explainAnswer(now, first);
+  const sentences = explanation.length > 0 ? explanation : describeState(now, '').sentences;
+  return { move: describeAnswer(now, first), sentences, isProblem: isFailedOrStale(first) };
+}
+
+export function requestsOf(now: Situation, move: UserMove): Request[] {
+  const calls = now.milestones.of('called', move.step);
+  return move.actions.flatMap((action, i): Request | [] => {
+    if (!('client' in action)) return [];
+    const call = calls.find((one) => one.step === move.step + i + 1 && one.call.client === action.client)?.call;
+    if (!call) return [];
+    const reply = now.replyTo(call);
+    const id = (reply ?? now.run.history({ since: call.id, limit: 1 })[0])?.server ?? action.server;
+    return {
+      call,
+      reply,
+      answer: reply?.answer ?? 'waiting',
+      server: id ? now.server(id) : undefined,
+      isStale: call.kind === 'get' && reply?.answer === 'confirmed' && isStaleRead(now, call),
+      asksForLease: 'mode' in action && action.mode === 'lease',
+    };
+  });
+}
+
+export const isFailedOrStale = ({ answer, isStale }: Request): boolean =>
+  isStale || answer === 'refused' || answer === 'failed' || answer === 'unanswered';
+
+export function describeAnswer(now: Situation, { call, answer, reply }: Request): string {
+  const { words } = now;
+  if (call.kind === 'put') return words.write(now.entries([call]), answer);
+  if (call.kind !== 'get') return words.request(words.command(call), answer);
+  return answer === 'confirmed' ? words.readValue(call.key, reply?.value ?? null) : words.read(call.key, answer);
+}
+
+function explainAnswer(now: Situation, request: Request): Sentence[] {
+  const { network, words } = now;
+  const { call, answer, server } = request;
+  if (answer === 'refused') return explainRefusal(now, request);
+  if (answer === 'mismatch') return say('answer', words.mismatch(call.key, call.expected));
+  if (isOverwritten(now, call)) return say('answer', words.overwritten(now.entries([call]), 1));
+  if (answer === 'failed') return [];
+  const target = describeTarget(now, request);
+  if (answer === 'unanswered') {
+    const isIsolated = server && isUp(server) && !network.hasQuorum(server);
+    const tooFew = isIsolated && words.reachesTooFew(now.name(server), network.reachOf(server));
+    const isPaused = server?.status === STATUS.paused && words.isPaused(now.name(server));
+    return say(
+      'answer',
+      target,
+      findObstacle(now) ?? (tooFew || isPaused),
+      isWrite(call) && describeOutlook(now, call),
+    );
+  }
+  if (!isWrite(call)) return say('answer', server && describeReadPath(now, request, now.name(server)));
+  const copies = copiesOf(now, call);
+  if (!network.voters.some((voter) => copies.includes(voter))) return [];
+  return [...say('answer', target, words.copies(network.tally(copies))), ...describeMembership(now)];
+}
+
+/** In the Sandbox, says which of several leaders got a write. */
+function describeTarget(now: Situation, { call, server }: Request): string | undefined {
+  const { leaders } = now.network;
+  const isAmbiguous = now.isFreePlay && isWrite(call) && leaders.length > 1;
+  return isAmbiguous && server && leaders.includes(server)
+    ? now.words.wentTo(now.name(server), server.term)
+    : undefined;
+}
+
+function describeReadPath(
+  { run, words }: Situation,
+  { reply, isStale, asksForLease }: Request,
+  server: string,
+): string {
+  if (!reply?.path) return words.notAnsweredYet(server);
+  if (isStale) return words.staleAnswer(server);
+  if (reply.path === 'heartbeats' && asksForLease) return words.answeredWithoutLease(server, hasLeases(run));
+  return words.answered[reply.path](server);
+}
+
+function explainRefusal(now: Situation, request: Request): Sentence[] {
+  const { words } = now;
+  const { leader, leaders } = now.network;
+  if (findObstacle(now)) return describeState(now, '').sentences;
+  const reason = describeRefusal(now, request);
+  if (!leader) return say('answer', reason === words.hadNoLeader && leaders.length === 0 ? words.noLeader : reason);
+  const isNew = now.isNew(leader);
+  const successor = (isNew || leader !== request.server) && (isNew ? words.newLeader : words.leads)(now.name(leader));
+  return [...say('answer', reason), ...say('leader', successor)];
+}
+
+/** The reason that the server gave at the time. */
+export function describeRefusal(now: Situation, { reply, server }: Request): string | undefined {
+  const { words } = now;
+  if (!reply?.refusal) return undefined;
+  const { why, hadLeader } = reply.refusal;
+  if (!server) return hadLeader ? words.noServerTookIt : words.hadNoLeader;
+  const name = now.name(server);
+  if (why === 'crashed') return words.wasDown(name);
+  if (why === 'paused') return (server.status === STATUS.paused ? words.isPaused : words.wasPaused)(name);
+  if (why === 'leadershipLost') return words.steppedDownFirst(name);
+  if (why === 'notLeader' || why === 'knowsNoLeader') return hadLeader ? words.didNotLead(name) : words.hadNoLeader;
+  return words.declined(name);
+}
+
+/** Describes the same write, or the same read, at two servers. */
+function describeTwoRequests(now: Situation, first: Request, second: Request): News {
+  const { words } = now;
+  const isRead = first.call.kind === 'get';
+  const texts = [first, second].map(({ call, answer, reply, server, isStale }) => {
+    if (!server) return undefined;
+    const name = now.name(server);
+    const request = isRead ? words.theRead : now.entries([call]);
+    if (isOverwritten(now, call)) return words.overwritten(request, 1);
+    if (answer === 'waiting') return words.notAnsweredYet(name);
+    if (answer === 'unanswered') return words.givesNoAnswer(name, request, !now.network.hasQuorum(server));
+    if (answer !== 'confirmed') return words.refuses(name, request);
+    return isRead ? words.answers(name, reply?.value || words.unset, isStale) : words.confirms(name, request);
+  });
+  return {
+    move: isRead ? words.readFromBoth(first.call.key) : words.writeToBoth,
+    sentences: say('answer', ...texts),
+    isProblem: first.isStale || isFailedOrStale(second),
+  };
+}
+
+function isStaleRead({ run }: Situation, { id }: Call): boolean {
+  const since = Math.max(0, id - EARLIER_OPERATIONS);
+  const operations = run.history({ since, limit: id - since + LATER_OPERATIONS });
+  const read = operations[id - since];
+  return read !== undefined && isStale(read, operations);
+}

@@ -1,0 +1,138 @@
+// The facts from which the sentences about a move are made: the current step, and the milestones that led to it.
+
+import type { Run } from '../../engine/run.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { type Action, type FrameServer, isSpare } from '../../model/index.js';
+import {
+  type Call,
+  type Milestone,
+  type Milestones,
+  type MilestoneType,
+  milestonesAround,
+} from '../../model/milestones/index.js';
+import { Reach } from '../../model/reach/reach.js';
+import { isSafetyRule } from '../../model/rules.js';
+import { type StateBeforeMove, stateBefore, type UserMove } from '../../moves/user-move.js';
+import { languageIn } from '../../util/language.js';
+import type { Sentence } from './sentences.js';
+import { en, zh } from './strings.js';
+
+/** Everything that there is to say about a move. */
+export interface News {
+  /** What the user did, and for a request its answer. */
+  move: string;
+  sentences: Sentence[];
+  /** A request has failed, the cluster cannot work, or it has broken a guarantee. */
+  isProblem: boolean;
+}
+
+export type Names = Pick<CoreStrings, 'tag' | 'serverName' | 'isLabel'> & {
+  /** Sentences that replace the usual ones. */
+  moveWords?: Partial<typeof en>;
+  /** A client whose requests are not told. */
+  ignoredClient?: string;
+  /** The Sandbox names the stages of a change, and mentions a removed server only while that matters. */
+  isFreePlay?: boolean;
+};
+
+/** What the user can do next. Advice is given only if the user can follow it, which is the default. */
+export interface Controls {
+  offersHeal?: boolean;
+  offersRestart?: boolean;
+}
+
+export class Situation {
+  readonly run: Run;
+  readonly move: UserMove;
+  /** The moves of a press so far, ending with `move`, and their actions. */
+  readonly moves: readonly UserMove[];
+  readonly actions: readonly Action[];
+  /** The cluster before the move. For a button, that is before its first line. */
+  readonly before: StateBeforeMove;
+  readonly offersHeal: boolean;
+  readonly offersRestart: boolean;
+  readonly words: typeof en;
+  readonly network: Reach;
+  readonly milestones: Milestones;
+  readonly #firstStep: number;
+  readonly #t: Names;
+
+  constructor(run: Run, move: UserMove, t: Names, { offersHeal = true, offersRestart = true }: Controls = {}) {
+    const first = move.button?.earlier[0] ?? move;
+    this.run = run;
+    this.move = move;
+    this.moves = [...(move.button?.earlier ?? []), move];
+    this.actions = this.moves.flatMap(({ actions }) => actions);
+    this.before = stateBefore(run, first);
+    this.offersHeal = offersHeal;
+    this.offersRestart = offersRestart;
+    this.words = { ...{ en, zh }[languageIn(t.tag)], ...t.moveWords };
+    this.network = new Reach(run);
+    this.milestones = milestonesAround(run, first.step);
+    this.#firstStep = first.step;
+    this.#t = t;
+  }
+
+  get isFreePlay(): boolean {
+    return this.#t.isFreePlay === true;
+  }
+
+  /** Whether this is the step at which a figure gave up waiting for the cluster to settle. */
+  get isUnsettled(): boolean {
+    return this.run.frame().header.step === this.move.unsettledAt;
+  }
+
+  /** Whether the caption should name the followers that are cut off from the leader. */
+  get concernsLinks(): boolean {
+    return this.moves.some(({ wait }) => wait) || this.actions.some(({ type }) => type === 'cut' || type === 'mend');
+  }
+
+  get lacksSafetyRule(): boolean {
+    return this.run.frame().header.rulesOff > 0 && this.run.rules().some(({ name, on }) => !on && isSafetyRule(name));
+  }
+
+  /** Whether Raft's guarantees hold, so that a sentence may rely on them. */
+  get isSafe(): boolean {
+    return this.run.frame().header.violations === 0 && !this.lacksSafetyRule;
+  }
+
+  /** The milestones of one type since the move, or since the press that it is part of. */
+  since<T extends MilestoneType>(type: T): Milestone<T>[] {
+    const isIgnored = (one: Milestone): boolean => 'call' in one && one.call.client === this.#t.ignoredClient;
+    return this.milestones.of(type, this.#firstStep).filter((one) => !isIgnored(one as Milestone));
+  }
+
+  /** What the client was told. `undefined` while it waits, also for the answer to a repeated request. */
+  replyTo(call: Call): Milestone<'answered'> | undefined {
+    const called = this.milestones.of('called').findLast((one) => one.call === call);
+    return called && this.milestones.of('answered', called.step - 1).find((one) => one.call === call);
+  }
+
+  /** Whether this leader was elected after the move. */
+  isNew(leader: FrameServer): boolean {
+    return this.since('elected').some(({ server, term }) => server === leader.id && term === leader.term);
+  }
+
+  server(id: number): FrameServer {
+    return this.run.frame().servers[id - 1] as FrameServer;
+  }
+
+  name(server: FrameServer | number): string {
+    return this.#t.serverName(typeof server === 'number' ? server : server.id);
+  }
+
+  /** Lists servers by name. If there are many, gives only their number. */
+  names(servers: readonly (FrameServer | number)[]): string {
+    const drawn = this.run.frame().servers.filter((server) => !isSpare(server));
+    const names = servers.map((server) => this.name(server));
+    return this.words.servers(names, names.length === drawn.length);
+  }
+
+  entries(writes: readonly Call[]): string {
+    const texts = writes.map((call) => {
+      if (call.kind !== 'put') return `“${this.words.command(call)}”`;
+      return this.#t.isLabel(call.key, call.value) ? call.key : `${call.key} = ${call.value}`;
+    });
+    return this.words.writes([...new Set(texts)]);
+  }
+}

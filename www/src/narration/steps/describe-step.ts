@@ -1,0 +1,108 @@
+// Says in one sentence who did what in a step, and why. Import it on demand: figures must not download it.
+
+import type { Run } from '../../engine/run.js';
+import { directingWords } from '../../i18n/directing.js';
+import { namesIn } from '../../i18n/named.js';
+import { readMoveNote } from '../../model/directed-move.js';
+import { mainViolation } from '../../model/invariants.js';
+import { eventsOfStep, isMoveNote } from '../../model/step-events.js';
+import { directedMoves } from '../../moves/staging/recorded.js';
+import { languageIn } from '../../util/language.js';
+import { describeDirected } from '../moves/staging/describe.js';
+import { describePrompt, describeSetting } from './actions.js';
+import { describeElection, describeNewTerm } from './elections.js';
+import { describeFault } from './faults.js';
+import { describeMembership, describeMembershipStage } from './membership.js';
+import { joinSentences, type Phrase, say } from './phrases.js';
+import { describeRequest } from './reads.js';
+import { describeAcknowledgement, describeReplication } from './replication.js';
+import { describeIgnored, describeRoutine } from './routine.js';
+import { describeSnapshot, describeSnapshotStages } from './snapshots.js';
+import { Step, type StepStrings } from './step.js';
+
+/** What a server may do in a step, the most important first. */
+const SUBJECTS: readonly ((step: Step) => Phrase | undefined)[] = [
+  describeElection,
+  describeMembership,
+  describeSnapshot,
+  describeReplication,
+  describeNewTerm,
+  describeRequest,
+  (step) => step.quote('caughtUp', 'transferRequested', 'transferStarted', 'transferAborted', 'logCompacted'),
+  describeIgnored,
+  describeAcknowledgement,
+  describeRoutine,
+];
+
+/** With one of these events, a stage of a snapshot is only the second sentence. */
+const MAIN_EVENTS = ['becomeLeader', 'entriesAppended', 'commitAdvanced', 'caughtUp'] as const;
+
+/**
+ * The sentence for a recorded step of the current branch. The run must have all its events, and does not move. With
+ * `tellsStages`, as in the Sandbox, it names each stage of a snapshot and of a membership change.
+ */
+export function describeStep(run: Run, number: number, t: StepStrings, tellsStages = false): string {
+  const note = eventsOfStep(run, number).find(isMoveNote);
+  const move = note && directedMoves(run).find(({ end }) => end === number);
+  if (move) return describeDirected(run, move, t)[0] ?? '';
+  const begun = note?.kind === 'acted' && readMoveNote(note.data);
+  if (begun) return `${namesIn(directingWords(t).name(begun.move), t)}…`;
+  const sentence =
+    number === 0
+      ? say('Nothing has happened yet.', '运行尚未开始。')
+      : sentenceOf(new Step(run, number, t), tellsStages);
+  return sentence[languageIn(t.tag)];
+}
+
+const sentenceOf = (step: Step, tellsStages: boolean): Phrase =>
+  joinSentences((tellsStages ? describeStage(step) : undefined) ?? describeEvents(step), describeViolation(step));
+
+function describeStage(step: Step): Phrase | undefined {
+  if (!isOfOneServer(step) || step.find('crashed')) return undefined;
+  const [membership, snapshot] = [describeMembershipStage(step), describeSnapshotStages(step)];
+  if (membership) return joinSentences(membership, snapshot);
+  return snapshot && MAIN_EVENTS.some((kind) => step.find(kind))
+    ? joinSentences(describeEvents(step), snapshot)
+    : snapshot;
+}
+
+/** One action may deliver several messages. The sentence is then about that action. */
+const isOfOneServer = (step: Step): boolean => step.id !== 0 && step.all('delivered').length <= 1;
+
+function describeEvents(step: Step): Phrase {
+  const action = step.find('acted');
+  return (
+    describeFault(step) ??
+    describeSettingAndResponse(step) ??
+    describeServer(step) ??
+    step.quote('refused', 'returned', 'snapshotBegun', 'duplicated') ??
+    (action && describePrompt(step, action)) ??
+    step.quote(...step.events.map(({ kind }) => kind)) ??
+    say('Nothing changes in this step.', '这一步没有任何变化。')
+  );
+}
+
+function describeSettingAndResponse(step: Step): Phrase | undefined {
+  const action = step.find('acted');
+  const setting = action && describeSetting(step, action);
+  if (!setting) return undefined;
+  const isOneServer = step.events.every(({ server }) => !server || server === step.id);
+  return joinSentences(setting, isOneServer ? describeServer(step) : undefined);
+}
+
+function describeViolation(step: Step): Phrase | undefined {
+  const violations = step.all('violated').filter((one) => one.invariant !== null);
+  const main = mainViolation(violations, undefined);
+  if (!main) return undefined;
+  const name = step.t.invariantName(main.invariant, main.name);
+  return say(`This violates “${name}”.`, `这违反了“${name}”。`);
+}
+
+function describeServer(step: Step): Phrase | undefined {
+  if (!isOfOneServer(step)) return undefined;
+  for (const describe of SUBJECTS) {
+    const sentence = describe(step);
+    if (sentence) return sentence;
+  }
+  return undefined;
+}

@@ -1,0 +1,166 @@
+// Sentences about timeouts, votes and changes of role.
+
+import type { VoteDenial } from '../../catalog/types.js';
+import { hasBit } from '../../model/configurations.js';
+import { isSpare } from '../../model/index.js';
+import { messageNoun, NOTHING, type Phrase, say } from './phrases.js';
+import type { Step } from './step.js';
+
+export const describeElection = (step: Step): Phrase | undefined =>
+  victory(step) ??
+  campaign(step) ??
+  grantedVote(step) ??
+  deniedVote(step) ??
+  retreat(step) ??
+  countedVote(step) ??
+  idleTimeout(step);
+
+const voteNoun = (isPreVote: boolean): Phrase => (isPreVote ? say('pre-vote', '预投票') : say('vote', '投票'));
+
+function victory(step: Step): Phrase | undefined {
+  const won = step.find('becomeLeader');
+  if (!won) return undefined;
+  const index = step.isOn('noOp') && step.all('entriesAppended')[0]?.first;
+  const noOp = index ? say(` It appends a no-op as entry ${index}.`, `，并追加 no-op（条目 ${index}）`) : NOTHING;
+  return say(
+    `${step.me} has enough votes and leads term ${won.term}.${noOp.en}`,
+    `${step.me} 得票已够，成为任期 ${won.term} 的 Leader${noOp.zh}。`,
+  );
+}
+
+function campaign(step: Step): Phrase | undefined {
+  const { me, from, message } = step;
+  const term = step.find('becomeCandidate')?.term;
+  if (term) {
+    let why = step.find('electionTimeout') ? say('times out', '选举超时') : say('wins the pre-vote', '通过预投票');
+    if (message?.kind === 'TimeoutNow') why = say(`gets ${from}’s TimeoutNow`, `收到 ${from} 的 TimeoutNow`);
+    return say(
+      `${me} ${why.en}, so it starts term ${term} and asks for votes.`,
+      `${me} ${why.zh}，进入任期 ${term} 并请求投票。`,
+    );
+  }
+  const next = step.find('becomePreCandidate')?.term;
+  if (!next) return undefined;
+  return say(
+    `${me} times out, and asks whether it could win term ${next} (a pre-vote).`,
+    `${me} 选举超时，先发起预投票，试探能否赢得任期 ${next}。`,
+  );
+}
+
+function grantedVote(step: Step): Phrase | undefined {
+  const vote = step.find('voteGranted');
+  if (!vote) return undefined;
+  const { me, subject } = step;
+  const { term } = vote;
+  const candidate = step.name(vote.candidate);
+  if (vote.preVote)
+    return say(
+      `${me} would vote for ${candidate} in term ${term}.`,
+      `${me} 表示愿意在任期 ${term} 投票给 ${candidate}。`,
+    );
+  const why = step.isOn('electionRestriction')
+    ? say(`: ${candidate}’s log is not behind its own`, '：对方的日志不比自己旧')
+    : NOTHING;
+  return say(
+    `${subject.en} votes for ${candidate} in term ${term}${why.en}.`,
+    `${subject.zh}在任期 ${term} 投票给 ${candidate}${why.zh}。`,
+  );
+}
+
+function deniedVote(step: Step): Phrase | undefined {
+  const denial = step.find('voteDenied');
+  if (!denial) return undefined;
+  const { subject } = step;
+  const [candidate, vote, why] = [
+    step.name(denial.candidate),
+    voteNoun(denial.preVote),
+    whyDenied(step, denial.reason),
+  ];
+  const verb =
+    denial.reason.type === 'leaderAlive' && !denial.preVote ? say('ignores', '忽略') : say('rejects', '拒绝');
+  return say(
+    `${subject.en} ${verb.en} ${candidate}’s ${vote.en} request: ${why.en}.`,
+    `${subject.zh}${verb.zh} ${candidate} 的${vote.zh}请求：${why.zh}。`,
+  );
+}
+
+function whyDenied(step: Step, reason: VoteDenial): Phrase {
+  switch (reason.type) {
+    case 'staleTerm':
+      return say(`it is already in term ${reason.currentTerm}`, `自己已在任期 ${reason.currentTerm}`);
+    case 'alreadyVoted':
+      if (reason.votedFor === step.id) return say('it has voted for itself in this term', '本任期已投给自己');
+      return say(
+        `it has voted for ${step.name(reason.votedFor)} in this term`,
+        `本任期已投给 ${step.name(reason.votedFor)}`,
+      );
+    case 'logBehind':
+      return say('its own log is more up to date', '对方的日志比自己旧');
+    case 'leaderAlive':
+      if (step.isLeader) return say('it is a leader itself', '自己就是 Leader');
+      // A server that has just restarted also waits, although it knows no leader.
+      if (!step.server.leader) return say('a leader may still be alive', 'Leader 可能还在');
+      return say('it heard from a leader recently', '刚收到过 Leader 的消息');
+  }
+}
+
+function retreat(step: Step): Phrase | undefined {
+  const { me } = step;
+  const reason = step.find('becomeFollower')?.reason.type;
+  if (reason === 'noQuorum') return step.quote('becomeFollower');
+  if (reason !== 'votesDenied') return undefined;
+  return say(
+    `${me} is a follower again: too many voters have rejected it.`,
+    `${me} 收到的拒绝太多，已无法当选，退回 Follower。`,
+  );
+}
+
+function countedVote(step: Step): Phrase | undefined {
+  const counted = step.find('voteCounted');
+  if (!counted) return undefined;
+  const { me } = step;
+  const [name, vote] = [step.name(counted.voter), voteNoun(counted.preVote)];
+  const count = step.count((id) => hasBit(step.server.votesGranted, id));
+  if (!counted.granted)
+    return say(
+      `${me} gets ${name}’s rejection: it still has ${count.en}.`,
+      `${me} 被 ${name} 拒绝，得票不变（${count.zh}）。`,
+    );
+  const whose = counted.voter === step.id ? say('its own', '自己') : say(`${name}’s`, ` ${name} `);
+  return say(
+    `${me} counts ${whose.en} ${vote.en}: that makes ${count.en} so far.`,
+    `${me} 计入${whose.zh}的${vote.zh}，继续等待（${count.zh}）。`,
+  );
+}
+
+function idleTimeout(step: Step): Phrase | undefined {
+  const { me, server, events } = step;
+  if (events.some(({ kind }) => kind !== 'electionTimeout' && kind !== 'acted') || !step.find('electionTimeout'))
+    return undefined;
+  if (isSpare(server))
+    return say(
+      `Only the timer of ${me} fires, a spare server outside the cluster.`,
+      `只有备用节点 ${me} 的计时器到期，它还没加入集群。`,
+    );
+  if (hasBit(server.voters, server.id))
+    return say(`${me} times out, but starts no election yet.`, `${me} 选举超时，但暂不发起选举。`);
+  return say(
+    `${me} times out, but starts no election: its log does not make it a voter.`,
+    `${me} 选举超时，但按自己的日志它没有投票权，不发起选举。`,
+  );
+}
+
+/** For a message whose only effect is its term. */
+export function describeNewTerm(step: Step): Phrase | undefined {
+  const { me, from, message } = step;
+  const change = step.find('becomeFollower');
+  if (change?.reason.type !== 'higherTerm' || !message) return undefined;
+  const noun = messageNoun(message);
+  const result = step.wasLeader
+    ? say('steps down', '于是退位')
+    : say('is a follower in that term', '成为该任期的 Follower');
+  return say(
+    `${me} sees term ${change.term} in ${from}’s ${noun.en}, and ${result.en}.`,
+    `${me} 收到 ${from} 的${noun.zh}，发现更高的任期 ${change.term}，${result.zh}。`,
+  );
+}

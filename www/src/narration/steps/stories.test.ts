@@ -1,0 +1,203 @@
+// What Next change tells in the Sandbox, from the first stage of a snapshot or a membership change to the last.
+
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { attach } from '../../devtools.js';
+import { type Action, type Cluster, type EventView, RaftError } from '../../engine.js';
+import { en } from '../../i18n/en/index.js';
+import { zh } from '../../i18n/zh/index.js';
+import { leaderOf } from '../../model/index.js';
+import type { Preset } from '../../model/presets.js';
+import { eventsOfStep, isVisibleStep } from '../../model/step-events.js';
+import { findPreviousChange, nextChange, type Stops } from '../../moves/next-change/changes.js';
+import { newsFinder } from '../../moves/next-change/removed-campaigns.js';
+import { type SandboxLine, sandboxAfter, WRITE } from '../../testing/sandbox-steps.js';
+import { describeStep } from './describe-step.js';
+
+/** Each stage's sentence, whose first group is a server, and the event that this server must have in the step. */
+const CLAIMS: [RegExp, (event: EventView, number: number) => boolean][] = [
+  [/S(\d) takes a snapshot.*?(\d+)\./, ({ kind, data }, n) => kind === 'logCompacted' && data.index === n],
+  [/S(\d) rejects.*needs entry (\d+)/, ({ kind, data }, n) => kind === 'appendRejected' && data.conflictIndex === n],
+  [
+    /S(\d) has compacted entries that S(\d)/,
+    ({ kind, data }, n) => kind === 'sent' && data.kind === 'InstallSnapshot' && data.to === n,
+  ],
+  [/S(\d) has to send its snapshot to S(\d)/, ({ kind, data }, n) => kind === 'progressChanged' && data.follower === n],
+  [/S(\d) hears that S(\d) has caught up/, ({ kind, data }, n) => kind === 'caughtUp' && data.learner === n],
+  [/S(\d) commits entr\w+ (?:\d+–)?(\d+)/, ({ kind, data }, n) => kind === 'commitAdvanced' && data.to === n],
+  [
+    /S(\d) does not know.*term (\d+)/,
+    ({ kind, data }, n) => (kind === 'becomeCandidate' || kind === 'becomePreCandidate') && data.term === n,
+  ],
+];
+
+const stepOf = (run: Cluster): number => run.frame().header.step;
+
+/** The sentence of the current step, checked against its events and its Chinese version. */
+function sentence(run: Cluster): string {
+  const [english = '', chinese = ''] = [en, zh].map((t) => describeStep(run, stepOf(run), t, true));
+  expect(new Set(chinese.match(/\d+/g)), english).toEqual(new Set(english.match(/\d+/g)));
+  for (const [pattern, isTrue] of CLAIMS) {
+    const [, server, number] = pattern.exec(english)?.map(Number) ?? [];
+    const isProof = (event: EventView) => event.server === server && isTrue(event, number ?? 0);
+    if (server) expect(eventsOfStep(run, stepOf(run)).some(isProof), english).toBe(true);
+  }
+  return english;
+}
+
+/** Presses Next change until it gives up, and checks that Previous change finds the same stops. */
+function story(run: Cluster, stops: Stops = 'sandbox', limit = 40): string[] {
+  const [sentences, steps]: [string[], number[]] = [[], []];
+  while (steps.length < limit && nextChange(run, stops) === 'changed') {
+    if (steps.length > 0) expect(findPreviousChange(run, stops)).toBe(steps.at(-1));
+    steps.push(stepOf(run));
+    sentences.push(sentence(run));
+  }
+  return sentences;
+}
+
+async function start(lines: SandboxLine[] = [], preset: Preset = 'paper'): Promise<Cluster> {
+  const run = await sandboxAfter([], preset);
+  onTestFinished(() => run.dispose());
+  for (const line of [500, ...lines]) {
+    if (typeof line === 'number') run.advance(line);
+    else run.act(line);
+  }
+  return run;
+}
+
+const WRITES: SandboxLine[] = [WRITE, 100, WRITE, 100];
+const SNAPSHOT: Action = { type: 'snapshot', server: 2 };
+const SENDS = 'S2 has compacted entries that S4 has not confirmed, so it sends its snapshot.';
+const REMOVE: Action = { type: 'changeMembership', remove: 3 };
+const about = (pattern: RegExp, sentences: string[]): string[] => sentences.filter((one) => pattern.test(one));
+
+test('a snapshot is taken, needed, sent and installed', async () => {
+  const run = await start([{ type: 'crash', server: 4 }, ...WRITES, SNAPSHOT]);
+  const taken = stepOf(run);
+  expect(sentence(run)).toBe('S2 takes a snapshot, which replaces entries 1–3.');
+  run.advance(100);
+  expect(findPreviousChange(run, 'sandbox')).toBe(taken);
+  run.restart(4);
+  const restarted = stepOf(run);
+  expect(story(run)).toEqual([
+    'S4 rejects S2’s heartbeat: it needs entry 2, which S2 has compacted into a snapshot.',
+    SENDS,
+    'S4 installs S2’s snapshot, which replaces entries 1–3.',
+  ]);
+  run.seek(restarted);
+  expect(story(run, 'basic')).toEqual([expect.stringContaining('S4 installs')]);
+});
+
+test('a snapshot whose first chunk was lost has a stop when it is sent again', async () => {
+  const run = await start([{ type: 'crash', server: 4 }, ...WRITES, SNAPSHOT, { type: 'restart', server: 4 }]);
+  story(run, 'sandbox', 1);
+  run.crash(4);
+  expect(about(/snapshot/, story(run))).toEqual(['S2 has to send its snapshot to S4, which it cannot reach.']);
+  run.restart(4);
+  expect(story(run)).toEqual([SENDS, expect.stringContaining('S4 installs')]);
+});
+
+test('a learner joins, catches up and gets its vote', async () => {
+  const run = await start([{ type: 'changeMembership', addLearner: 6 }]);
+  expect(about(/learner/, [sentence(run), ...story(run)])).toEqual([
+    'S2 appends entry 2, a configuration that makes S6 a learner.',
+    'S2 commits entry 2, so the change that makes S6 a learner is complete.',
+    'S2 hears that S6 has caught up: the learner is ready to become a voter.',
+  ]);
+  run.changeMembership({ addVoter: 6 });
+  expect(about(/a voter/, [sentence(run), ...story(run)])).toEqual([
+    'S2 appends entry 3, a configuration that makes S6 a voter.',
+    'S2 commits entry 3, so the change that makes S6 a voter is complete.',
+  ]);
+});
+
+test.each([
+  [[1, 2, 3], ''],
+  [[1, 3, 4], ' It has no vote now, and steps down.'],
+])('a joint configuration for %j begins, commits and ends', async (voters, more) => {
+  const run = await start([{ type: 'changeMembership', voters }]);
+  const all = [sentence(run), ...story(run)];
+  expect(about(/^(S2|The) .*joint/, all)).toEqual([
+    'S2 appends a joint configuration as entry 2: old and new voters must both agree.',
+    'The joint configuration is committed, so S2 appends the new one as entry 3.',
+    `S2 commits entry 3, so joint consensus ends: the new configuration is final.${more}`,
+  ]);
+  // Two servers were removed, and may vote for each other.
+  expect(story(run)).toEqual([]);
+});
+
+test.each(['paper', 'production'] as const)(
+  'with %s, only a removed server’s first campaign has stops',
+  async (preset) => {
+    const run = await start([], preset);
+    const server = leaderOf(run.frame())?.id === 3 ? 4 : 3;
+    run.changeMembership({ remove: server });
+    const first = about(/does not know|vote request/, story(run));
+    expect(first).toEqual([
+      expect.stringContaining(`S${server} does not know that it was removed`),
+      expect.stringContaining('vote request'),
+    ]);
+    const findNews = newsFinder(['becomePreCandidate', 'becomeCandidate']);
+    const [previous, news] = [findPreviousChange(run, 'sandbox'), findNews(run)];
+    for (let i = 0; i < 10; i++) {
+      expect(nextChange(run, 'sandbox')).toBe('gaveUp');
+      expect(sentence(run)).not.toContain(`S${server}`);
+      expect(findNews(run)).toEqual(news);
+    }
+    expect(findPreviousChange(run, 'sandbox')).toBe(previous);
+    expect(nextChange(run)).toBe('changed');
+  },
+);
+
+test('without vote stickiness, every campaign of a removed server has its stops', async () => {
+  const run = await start([{ type: 'setRule', rule: 'voteStickiness', on: false }, REMOVE]);
+  const from = stepOf(run);
+  const told = story(run);
+  expect(about(/^S3 does not know/, told).length).toBeGreaterThan(1);
+  expect(about(/steps down/, told)).not.toEqual([]);
+  run.seek(from);
+  expect(story(run, 'basic')).toEqual(told);
+});
+
+test('without a leader, the campaigns of a removed server have stops again', async () => {
+  const run = await start([REMOVE, 1_000, ...[1, 2, 4].map((server): Action => ({ type: 'crash', server }))]);
+  expect(about(/^S3 does not know/, story(run)).length).toBeGreaterThan(1);
+});
+
+test('in an idle cluster, only the basic search ends on a spare’s timer', async () => {
+  const run = await start();
+  const endsVisibly = (stops: Stops) =>
+    Array.from({ length: 40 }, () => {
+      // Otherwise every search would end at the same point between two heartbeats.
+      run.advance(23);
+      return nextChange(run, stops) === 'gaveUp' && isVisibleStep(run, stepOf(run));
+    });
+  expect(endsVisibly('sandbox')).not.toContain(false);
+  expect(endsVisibly('basic')).toContain(false);
+});
+
+test('the console has the stops of the Sandbox as an option', async () => {
+  const info = vi.spyOn(console, 'info').mockImplementation(() => {});
+  onTestFinished(() => info.mockRestore());
+  const run = await start([{ type: 'crash', server: 4 }, ...WRITES, SNAPSHOT, { type: 'restart', server: 4 }]);
+  const [raft, from] = [attach(run), stepOf(run)];
+  for (const wrong of ['sandbox', { stops: 'all' }, { sandbox: true }])
+    expect(() => raft.nextChange(wrong as never)).toThrow(RaftError);
+  expect(stepOf(run)).toBe(from);
+  raft.nextChange({ stops: 'sandbox' });
+  expect(sentence(run)).toContain('it needs entry 2');
+  for (const basic of [undefined, { stops: 'basic' }, 0, new Event('click')]) {
+    run.seek(from);
+    raft.nextChange(basic as never);
+    expect(sentence(run)).toContain('S4 installs');
+  }
+});
+
+test('Previous change passes many ignored campaigns without reading the state at each', async () => {
+  const run = await start([{ type: 'changeMembership', voters: [1, 2, 3] }, 100, SNAPSHOT, 1_000]);
+  const previous = findPreviousChange(run, 'sandbox');
+  run.advance(5_000);
+  const at = vi.spyOn(run, 'at');
+  expect(findPreviousChange(run, 'sandbox')).toBe(previous);
+  expect(at.mock.calls.length).toBeLessThan(50);
+});
