@@ -85,12 +85,19 @@ test('a server joins and gets its vote, and a joint configuration removes anothe
     'ignores S3’s vote request',
   );
   await expect(press('j')).resolves.not.toContain('S3');
-  await expect.poll(() => element.locator('.notice').innerText()).toMatch(/^Nothing changed/);
+  await expect.poll(() => element.locator('.notice').innerText()).toMatch(/^Nothing changed among the members/);
 });
 
 test('Add server says when no spare is left', async () => {
   ({ page } = await site.visit('#servers=3&seed=1'));
   element = await ready(page);
   await button('Add server').click();
+  await element.getByText('This run has no server left to add.').waitFor();
+});
+
+test('Add server says so when a pending change has claimed every spare', async () => {
+  await open();
+  const spares = await element.evaluate(({ cluster }: RaftPlayground) => cluster?.experiment.cluster.spares ?? 0);
+  for (let presses = 0; presses <= spares; presses++) await button('Add server').click();
   await element.getByText('This run has no server left to add.').waitFor();
 });

@@ -35,6 +35,9 @@ export class MembershipView extends View {
       this.#ticked = ticked;
       this.update(state);
     };
+    const hasSpare = frame.servers.some(
+      ({ id, member }) => member === 0 && !voters.includes(id) && !goal?.voters.includes(id),
+    );
     const change = () => this.emit('membership', { voters: [...ticked].sort((a, b) => a - b), joint: true });
     render(
       html`
@@ -45,7 +48,7 @@ export class MembershipView extends View {
         </div>
         ${goal ? html`<p class="buttons">${words.changing(goal.voters)} <button type="button" class="small" @click=${() => this.emit('membership', null)}>${words.stopChange}</button></p>` : nothing}
         ${
-          frame.servers.some(({ id, member }) => member === 0 && !voters.includes(id))
+          hasSpare
             ? nothing
             : html`<p class="buttons">${words.noSpare} <button type="button" class="small" data-do="addSpares" @click=${() => this.emit('restartWith', 'spares')}>${words.restartWithSpares}</button></p>`
         }
