@@ -2,8 +2,11 @@ import type { ExtraTimeoutCause } from './extra-timeouts.js';
 import type { ReadBlock } from './index.js';
 import type { LinkFault } from './reach/reach.js';
 
-/** Why a server does not count towards a majority. `disk`: its write is pending; `underway`: its reply has not arrived yet. */
-export type Absence = 'crashed' | 'paused' | LinkFault | 'laterTerm' | 'disk' | 'underway';
+/**
+ * Why a server does not count towards a majority. `flapping`: its link is down, but will come back; `disk`: its write is
+ * pending; `underway`: its reply has not arrived yet.
+ */
+export type Absence = 'crashed' | 'paused' | LinkFault | 'flapping' | 'laterTerm' | 'disk' | 'underway';
 
 export interface Missing {
   server: number;
@@ -28,8 +31,11 @@ export interface UnknownCommit {
 /** A reason why the cluster makes no progress, or what it is waiting for. */
 export type Finding =
   | { kind: 'nobodyUp'; missing: Missing[] }
-  /** No server reaches enough voters; `joint` if it is so in one half of a joint configuration only. */
-  | { kind: 'noQuorum'; have: number; need: number; missing: Missing[]; joint: boolean }
+  /**
+   * No server reaches enough voters; `joint` if it is so in one half of a joint configuration only. `isTemporary` if one
+   * does while the flapping links are up.
+   */
+  | { kind: 'noQuorum'; have: number; need: number; missing: Missing[]; joint: boolean; isTemporary: boolean }
   /** Too few voters can follow the leader, although enough of them reach each other. */
   | { kind: 'minorityLeader'; leader: number; have: number; need: number; missing: Missing[]; isIrreplaceable: boolean }
   | { kind: 'partitioned'; sides: Side[] }

@@ -27,7 +27,7 @@ export function findingInEnglish(found: Finding): string {
     case 'nobodyUp':
       return `No server is up: ${missing(found.missing)}.`;
     case 'noQuorum':
-      return `No majority${found.joint ? ' in one half of the joint configuration' : ''}: have ${found.have}, need ${found.need}, missing ${missing(found.missing)}.`;
+      return `No majority${found.joint ? ' in one half of the joint configuration' : ''}: have ${found.have}, need ${found.need}, missing ${missing(found.missing)}.${found.isTemporary ? ' There is a majority whenever the flapping links are up.' : ''}`;
     case 'minorityLeader':
       return `Leader S${found.leader} has no majority: have ${found.have}, need ${found.need}, missing ${missing(found.missing)}.${found.isIrreplaceable ? ' Nobody can replace it: it does not step down, and servers that still hear it refuse to vote.' : ''}`;
     case 'partitioned':
@@ -82,6 +82,7 @@ const WHY: Record<Absence, string> = {
   crashed: 'crashed',
   paused: 'paused',
   cut: 'unreachable',
+  flapping: 'link flapping',
   held: 'link held',
   lost: 'messages lost',
   laterTerm: 'in a later term',

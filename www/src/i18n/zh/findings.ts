@@ -27,7 +27,7 @@ export function findingInChinese(found: Finding): string {
     case 'nobodyUp':
       return `没有节点在运行：${missing(found.missing)}。`;
     case 'noQuorum':
-      return `${found.joint ? '联合配置的其中一方' : ''}凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。`;
+      return `${found.joint ? '联合配置的其中一方' : ''}凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。${found.isTemporary ? '抖动的链路恢复连通时，就能凑齐多数派。' : ''}`;
     case 'minorityLeader':
       return `Leader S${found.leader} 凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。${found.isIrreplaceable ? '其他节点也无法取代它：它不会退位，仍能收到它心跳的节点又拒绝投票。' : ''}`;
     case 'partitioned':
@@ -82,6 +82,7 @@ const WHY: Record<Absence, string> = {
   crashed: '已宕机',
   paused: '已暂停',
   cut: '不可达',
+  flapping: '链路抖动',
   held: '链路已暂扣',
   lost: '消息全部丢失',
   laterTerm: '任期更高',

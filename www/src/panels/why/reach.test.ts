@@ -76,3 +76,32 @@ test('a leader that nobody can replace blocks all progress', async () => {
     blockers: ['minorityLeader'],
   });
 });
+
+const FLAP: Action = { type: 'flap', a: 2, b: 3, upMs: 100, downMs: 100 };
+const crash = (server: number): Action => ({ type: 'crash', server });
+
+test('a flapping link delays a write, and does not block it', async () => {
+  using run = await sandboxAfter([crash(1), crash(4), FLAP]);
+  run.advance(120);
+  run.act(WRITE);
+  expect(why(run)).toEqual({
+    en: expect.stringContaining('S3 (link flapping)'),
+    zh: expect.stringContaining('S3（链路抖动）'),
+    blockers: [],
+  });
+  expect(why(run).en).not.toContain('Nobody can replace it');
+  run.advance(200);
+  expect(run.history().map(({ outcome }) => outcome)).toEqual(['ok']);
+});
+
+test.each<[string, Action[], string[]]>([
+  ['is a delay', [], []],
+  ['is a block if its other end is down', [crash(3)], ['noQuorum']],
+  ['is a block if it loses every message', [{ type: 'setLoss', permille: 1000 }], ['noQuorum']],
+  ['is a block if it is held', [{ type: 'holdLink', a: 2, b: 3 }], ['noQuorum']],
+])('a flapping link that every majority needs %s', async (_, actions, blockers) => {
+  using run = await sandboxAfter([crash(1), crash(4), { type: 'cut', a: 3, b: 5 }, FLAP, ...actions]);
+  run.advance(120);
+  expect(why(run).blockers).toEqual(blockers);
+  expect(why(run).en.includes('a majority whenever the flapping links are up')).toBe(blockers.length === 0);
+});

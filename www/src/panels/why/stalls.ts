@@ -76,9 +76,10 @@ export function findings(scene: Scene): Finding[] {
 export function stops(finding: Finding): boolean {
   switch (finding.kind) {
     case 'nobodyUp':
-    case 'noQuorum':
     case 'nothingScheduled':
       return true;
+    case 'noQuorum':
+      return !finding.isTemporary;
     case 'olderTerm':
       return !finding.hasOwnEntry;
     case 'unknownCommit':
@@ -104,7 +105,9 @@ export function remedies(finding: Finding, frame: Frame): Action[] {
     if (why === 'crashed') return [{ type: 'restart', server }];
     return why === 'paused' ? [{ type: 'resume', server }] : [];
   });
-  return finding.missing.some(({ why }) => why === 'cut') ? [...helped, { type: 'heal' }] : helped;
+  return finding.missing.some(({ why }) => why === 'cut' || why === 'flapping')
+    ? [...helped, { type: 'heal' }]
+    : helped;
 }
 
 /** The step at which the obstacle arose, if a marker records it. */
@@ -113,7 +116,7 @@ export function since(finding: Finding, markers: readonly Marker[], step: number
   const last = (fits: (marker: Marker) => boolean) => past.findLast(fits)?.step ?? null;
   const acted = (fits: (action: Action) => boolean) => last((marker) => marker.event === 'acted' && fits(marker.data));
   const paused = (server: number) => acted((action) => action.type === 'pause' && action.server === server);
-  const cut = () => acted(({ type }) => type === 'partition' || type === 'cut');
+  const cut = () => acted(({ type }) => type === 'partition' || type === 'cut' || type === 'flap');
   switch (finding.kind) {
     case 'nobodyUp':
     case 'minorityLeader':
@@ -121,7 +124,8 @@ export function since(finding: Finding, markers: readonly Marker[], step: number
       const steps = finding.missing.map(({ server, why }) => {
         if (why === 'crashed') return last((marker) => marker.kind === 'fault' && marker.server === server);
         if (why === 'paused') return paused(server);
-        return why === 'cut' ? cut() : null;
+        if (why === 'flapping') return acted(({ type }) => type === 'flap');
+        return why === 'cut' ? acted(({ type }) => type === 'partition' || type === 'cut') : null;
       });
       const known = steps.filter((one) => one !== null);
       return known.length > 0 ? Math.max(...known) : null;
@@ -150,10 +154,22 @@ export function since(finding: Finding, markers: readonly Marker[], step: number
 // ---------------------------------------------------------------- connectivity
 
 /** Why a server does not count for `hub`. If it is up and connected, that can only be its term. */
-function missing({ frame, reach }: Scene, server: number, hub: FrameServer): Missing {
+function missing(scene: Scene, server: number, hub: FrameServer): Missing {
+  const { frame, reach } = scene;
   const status = frame.servers[server - 1]?.status;
   if (status !== STATUS.up) return { server, why: status === STATUS.paused ? 'paused' : 'crashed' };
-  return { server, why: reach.linkFault(hub.id, server) ?? 'laterTerm' };
+  const fault = reach.linkFault(hub.id, server);
+  if (!fault) return { server, why: 'laterTerm' };
+  return { server, why: exchangesAtTimes(scene, hub.id, server) ? 'flapping' : fault };
+}
+
+/** Whether two servers exchange messages now, or will when their flapping link is up again. */
+function exchangesAtTimes({ frame, reach }: Scene, a: number, b: number): boolean {
+  const carries = (from: number, to: number): boolean => {
+    const link = frame.link(from, to);
+    return link?.flapping ? !link.held && !reach.losesAll(from, to) : reach.carries(from, to);
+  };
+  return carries(a, b) && carries(b, a);
 }
 
 function noQuorum(scene: Scene, up: readonly FrameServer[], leader: FrameServer | undefined): Finding[] | undefined {
@@ -163,15 +179,19 @@ function noQuorum(scene: Scene, up: readonly FrameServer[], leader: FrameServer 
   const lackAt = (hub: FrameServer) => {
     const reached = reach.reachedBy(hub).map(({ id }) => id);
     const { voters, have, need } = weakestCount(configuration, (id) => reached.includes(id), majority);
-    return { hub, have, need, lack: need - have, lacking: voters.filter((id) => !reached.includes(id)) };
+    const isReachedAtTimes = (id: number) => up.some((one) => one.id === id) && exchangesAtTimes(scene, hub.id, id);
+    const isTemporary = isQuorum(configuration, isReachedAtTimes, majority);
+    return { hub, have, need, isTemporary, lack: need - have, lacking: voters.filter((id) => !reached.includes(id)) };
   };
   const hubs = reach.voters.filter(isUp);
-  const [best] = (hubs.length > 0 ? hubs : up)
+  const ranked = (hubs.length > 0 ? hubs : up)
     .map(lackAt)
     .sort((a, b) => a.lack - b.lack || Number(b.hub.id === leader?.id) - Number(a.hub.id === leader?.id));
+  const best = ranked.find(({ isTemporary }) => isTemporary) ?? ranked[0];
   if (!best || best.lack <= 0) return undefined;
+  const { have, need, isTemporary } = best;
   const lacking = best.lacking.map((id) => missing(scene, id, best.hub));
-  return [{ kind: 'noQuorum', have: best.have, need: best.need, missing: lacking, joint: isJoint(configuration) }];
+  return [{ kind: 'noQuorum', have, need, missing: lacking, joint: isJoint(configuration), isTemporary }];
 }
 
 function minorityLeader(scene: Scene, leader: FrameServer | undefined): Finding[] {
@@ -181,7 +201,10 @@ function minorityLeader(scene: Scene, leader: FrameServer | undefined): Finding[
   const { voters, have, need } = weakestCount(reach.configurationOf(leader), follows, majority);
   if (have >= need || voters.length === 0) return [];
   const lacking = voters.filter((id) => !follows(id)).map((id) => missing(scene, id, leader));
-  const isIrreplaceable = reach.irreplaceableLeader === leader;
+  // A flapping link can give the leader its majority back, or free a follower to vote.
+  const running = reach.voters.filter(isUp);
+  const mayChange = running.some((a) => running.some((b) => scene.frame.link(a.id, b.id)?.flapping));
+  const isIrreplaceable = reach.irreplaceableLeader === leader && !mayChange;
   return [{ kind: 'minorityLeader', leader: leader.id, have, need, missing: lacking, isIrreplaceable }];
 }
 
