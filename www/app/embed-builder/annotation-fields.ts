@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { type Annotations, byPosition, type Caption } from './annotations.js';
+import { type Annotations, byPosition, type Caption } from '../../src/posts/annotations.js';
 import type { FormContext } from './form.js';
 
 /** At up to three bytes each, this is within the engine's limit for a text. */

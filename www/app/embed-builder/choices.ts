@@ -1,21 +1,15 @@
 // What the user has chosen in the builder, and the figure that it makes.
 
 import { type Language, loadStrings } from '../../src/i18n/index.js';
+import { type Annotations, isBlank } from '../../src/posts/annotations.js';
+import type { Omission } from '../../src/posts/auto-captions.js';
 import { loadModule } from '../../src/state/failure.js';
 import type { Source } from '../../src/state/source.js';
 import { optionsIn } from '../../src/text-form/options.js';
 import { ID_PATTERN } from '../../src/util/random-id.js';
 import { type Figure, formatFigure, parseFigure, RUN_OPTIONS } from '../embed/figure.js';
-import {
-  type AnnotatedScenario,
-  type Annotations,
-  annotatedScenario,
-  formatAnnotations,
-  isBlank,
-  parseAnnotations,
-  withRun,
-} from './annotations.js';
-import type { Omission } from './auto-captions.js';
+import { type AnnotatedScenario, annotatedScenario, withRun } from './annotated-scenario.js';
+import { formatAnnotations, parseAnnotations } from './annotation-address.js';
 import { NO_REST } from './options.js';
 
 export type BuiltFigure = Figure & Partial<AnnotatedScenario>;
@@ -143,7 +137,7 @@ export interface Captioned {
  */
 export async function withCaptions(choices: Choices, language: Language, earlierHash = ''): Promise<Captioned> {
   const [{ annotateRun }, { continues, hasActions, withEarlierEdits }, t] = await Promise.all([
-    loadModule(import('./auto-captions.js')),
+    loadModule(import('../../src/posts/auto-captions.js')),
     loadModule(import('./earlier-edits.js')),
     loadModule(loadStrings(language)),
   ]);

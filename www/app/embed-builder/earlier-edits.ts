@@ -3,9 +3,9 @@
 import type { Cluster } from '../../src/engine.js';
 import type { Strings } from '../../src/i18n/index.js';
 import { timeIn } from '../../src/model/story.js';
+import { type Annotations, byPosition, type Caption } from '../../src/posts/annotations.js';
+import { annotateRun } from '../../src/posts/auto-captions.js';
 import { actionsOf, readSavedRun } from '../../src/state/author-marks.js';
-import { type Annotations, byPosition, type Caption } from './annotations.js';
-import { annotateRun } from './auto-captions.js';
 import { NO_REST, viewsOf, withView } from './options.js';
 
 export interface Post {

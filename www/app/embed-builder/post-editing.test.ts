@@ -6,7 +6,7 @@ import { buildStory, captionMoments, pacedRun } from '../../src/state/story/stor
 import { markOutdatedSteps } from '../../src/state/story/story-pictures.js';
 import { readingMs, StoryPlayer } from '../../src/state/story/story-player.js';
 import { openCluster } from '../../src/testing/open-cluster.js';
-import { stepInRun } from './annotations.js';
+import { stepInRun } from './annotated-scenario.js';
 import { addressOf, type Choices, choicesFor, figureOf, sandboxAddress, withCaptions } from './choices.js';
 import { optionsForTitle, switchView } from './options.js';
 

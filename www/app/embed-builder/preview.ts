@@ -3,13 +3,14 @@
 import type { Language } from '../../src/i18n/index.js';
 import type { Scenario } from '../../src/model/index.js';
 import { checkPlayable } from '../../src/moves/check.js';
+import type { Caption } from '../../src/posts/annotations.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { linesOf } from '../../src/state/source.js';
 import { momentsOfLines, withoutOption } from '../../src/text-form/editing.js';
 import { exposeAsRaft } from '../console.js';
 import { createFigure, type Figure } from '../embed/figure.js';
 import { type AllowRefusal, refusalOf } from './allow-fields.js';
-import { type Caption, stepInRun } from './annotations.js';
+import { stepInRun } from './annotated-scenario.js';
 import type { BuiltFigure } from './choices.js';
 import { recordingOf } from './recording.js';
 import { type Problem, problemsOf } from './text/problems.js';

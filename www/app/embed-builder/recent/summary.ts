@@ -1,6 +1,6 @@
 // What a row of the list says about a text or a post.
 
-import { parseAnnotations } from '../annotations.js';
+import { parseAnnotations } from '../annotation-address.js';
 import { isInExample } from '../text/examples.js';
 import type { Work } from './store.js';
 import type { Strings } from './strings.js';

@@ -1,22 +1,22 @@
 // Writes the captions of a post: one for each move, and one at each step where something followed from it.
 
-import type { Cluster } from '../../src/engine.js';
-import { languageIn, type Strings } from '../../src/i18n/index.js';
-import type { RecordedMove } from '../../src/model/directed-move.js';
-import { logHas } from '../../src/model/milestones/index.js';
-import { eventsOfStep } from '../../src/model/step-events.js';
-import { type StagedEntry, stagedEntries } from '../../src/moves/staging/staged-entries.js';
-import { CAPTION_WORDS, POST_WORDS } from '../../src/narration/moves/caption-strings.js';
-import { describeLostElection, describeSplitVote } from '../../src/narration/moves/elections.js';
-import { describeCluster, narrate, type UserMove } from '../../src/narration/moves/narrate.js';
-import { requestsOf } from '../../src/narration/moves/requests.js';
-import { pickSentences, type Sentence, say, type Topic } from '../../src/narration/moves/sentences.js';
-import { type Names, Situation } from '../../src/narration/moves/situation.js';
-import { describeDirected, directedWords } from '../../src/narration/moves/staging/describe.js';
-import { isOverwritten } from '../../src/narration/moves/writes.js';
-import { describeStep } from '../../src/narration/steps/describe-step.js';
-import { TRAFFIC_CLIENT } from '../../src/state/operator.js';
-import { pictureKey } from '../../src/state/story/story-pictures.js';
+import type { Cluster } from '../engine.js';
+import { languageIn, type Strings } from '../i18n/index.js';
+import type { RecordedMove } from '../model/directed-move.js';
+import { logHas } from '../model/milestones/index.js';
+import { eventsOfStep } from '../model/step-events.js';
+import { type StagedEntry, stagedEntries } from '../moves/staging/staged-entries.js';
+import { CAPTION_WORDS, POST_WORDS } from '../narration/moves/caption-strings.js';
+import { describeLostElection, describeSplitVote } from '../narration/moves/elections.js';
+import { describeCluster, narrate, type UserMove } from '../narration/moves/narrate.js';
+import { requestsOf } from '../narration/moves/requests.js';
+import { pickSentences, type Sentence, say, type Topic } from '../narration/moves/sentences.js';
+import { type Names, Situation } from '../narration/moves/situation.js';
+import { describeDirected, directedWords } from '../narration/moves/staging/describe.js';
+import { isOverwritten } from '../narration/moves/writes.js';
+import { describeStep } from '../narration/steps/describe-step.js';
+import { TRAFFIC_CLIENT } from '../state/operator.js';
+import { pictureKey } from '../state/story/story-pictures.js';
 import type { Caption } from './annotations.js';
 import { type TurningPoint, TurningPoints } from './turning-points.js';
 

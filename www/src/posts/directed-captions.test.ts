@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test } from 'vitest';
-import type { Cluster } from '../../src/engine.js';
-import type { Language } from '../../src/i18n/index.js';
-import { direct } from '../../src/moves/staging/direct.js';
-import { embedPageUrl } from '../../src/state/embedding.js';
-import { openCluster } from '../../src/testing/open-cluster.js';
-import { WRITE } from '../../src/testing/sandbox-steps.js';
-import { choicesFor, figureOf, withCaptions } from './choices.js';
+import { choicesFor, figureOf, withCaptions } from '../../app/embed-builder/choices.js';
+import type { Cluster } from '../engine.js';
+import type { Language } from '../i18n/index.js';
+import { direct } from '../moves/staging/direct.js';
+import { embedPageUrl } from '../state/embedding.js';
+import { openCluster } from '../testing/open-cluster.js';
+import { WRITE } from '../testing/sandbox-steps.js';
 
 /** Each line is a press on a server, or a time to play. S2 leads at first. */
 async function stage(lines: string): Promise<Cluster> {

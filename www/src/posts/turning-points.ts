@@ -1,7 +1,7 @@
 // Chooses the milestones of a run that a post tells, and the step at which each is told.
 
-import type { Run } from '../../src/engine/run.js';
-import { type Milestone, Milestones } from '../../src/model/milestones/index.js';
+import type { Run } from '../engine/run.js';
+import { type Milestone, Milestones } from '../model/milestones/index.js';
 
 const LEADERSHIP = ['elected', 'steppedDown', 'splitVote', 'electionLost'] as const;
 const OTHERS = ['committed', 'overwritten', 'lost', 'snapshotInstalled', 'violation'] as const;

@@ -1,11 +1,11 @@
 // Decides which part of a run gets captions, and has them written.
 
-import type { Cluster } from '../../src/engine.js';
-import { languageIn, type Strings } from '../../src/i18n/index.js';
-import type { Words } from '../../src/model/index.js';
-import { actionsOf, isTooLong, readSavedRun } from '../../src/state/author-marks.js';
-import { lessonFor } from '../../src/state/lessons.js';
-import { captionMoments } from '../../src/state/story/story.js';
+import type { Cluster } from '../engine.js';
+import { languageIn, type Strings } from '../i18n/index.js';
+import type { Words } from '../model/index.js';
+import { actionsOf, isTooLong, readSavedRun } from '../state/author-marks.js';
+import { lessonFor } from '../state/lessons.js';
+import { captionMoments } from '../state/story/story.js';
 import { type Annotations, byPosition, type Caption } from './annotations.js';
 import { CaptionWriter } from './caption-writer.js';
 import { recordedMoves, withRefusal } from './recorded-moves.js';

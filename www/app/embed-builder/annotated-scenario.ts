@@ -1,4 +1,4 @@
-// The title and the captions that the user gives a run from the Sandbox.
+// Turns a run, its title and its captions into a scenario that a figure can play.
 
 import { can } from '../../src/engine/run.js';
 import type { Cluster, ScriptStep } from '../../src/engine.js';
@@ -6,31 +6,9 @@ import type { Words } from '../../src/model/index.js';
 import { titled } from '../../src/panels/author/draft.js';
 import { linkTo } from '../../src/panels/author/dry-run.js';
 import { write } from '../../src/panels/author/script-writer.js';
+import type { Annotations, Caption } from '../../src/posts/annotations.js';
 import { recordedError } from '../../src/recorded/reasons.js';
 import { openSource, type Source } from '../../src/state/source.js';
-
-export interface Caption {
-  timeMs: number;
-  /** Several steps can share a time. Default: the last of them. */
-  step?: number;
-  /** It takes the place of the script's caption with this number, and so keeps that line's timing. */
-  replaces?: number;
-  text: string;
-}
-
-export interface Annotations {
-  title: string;
-  /** In order of time. */
-  captions: Caption[];
-  /** The run ends at this step. Default: at the end of its branch. */
-  until?: number;
-  /** The page has yet to write the captions. */
-  isPending?: boolean;
-  /** `captions` also lists those of the run's script, so one that is missing has been removed. */
-  isComplete?: boolean;
-  /** Texts that the user wrote for steps that this run does not have. The figure leaves them out. */
-  unplaced?: string[];
-}
 
 /** A run as a scenario whose script repeats the user's actions, with the captions between them. */
 export interface AnnotatedScenario {
@@ -46,68 +24,12 @@ export interface AnnotatedScenario {
   addedCaptions: number[];
 }
 
-/** Compares captions by their position in the run. */
-export const byPosition = (a: Omit<Caption, 'text'>, b: Omit<Caption, 'text'>): number =>
-  (a.step === undefined || b.step === undefined ? 0 : a.step - b.step) || a.timeMs - b.timeMs;
-
 /** The step of the run that corresponds to a step of its annotated scenario, which has these `moments`. */
 export const stepInRun = (
   step: number,
   moments: readonly { number: number; step: number }[],
   addedCaptions: readonly number[] = [],
 ): number => step - moments.filter((one) => one.step <= step && addedCaptions.includes(one.number)).length;
-
-export const isBlank = ({ title, captions }: Annotations): boolean =>
-  [title, ...captions.map(({ text }) => text)].every((text) => text.trim() === '');
-
-/** Reads `title=…&caption=1200ms+Text&caption=1300ms-step42+Text&until=50` from the builder's address. */
-export function parseAnnotations(hash: string): Annotations {
-  const options = new URLSearchParams(hash.slice(1));
-  const captions = options.getAll('caption').flatMap((value) => {
-    const [, time, step, replaces, text = ''] =
-      /^(\d{1,9}(?:\.\d+)?)ms(?:-step(\d{1,9}))?(?:-replaces(\d{1,9}))? (.*)$/s.exec(value) ?? [];
-    return time
-      ? [
-          {
-            timeMs: Number(time),
-            ...(step && { step: Number(step) }),
-            ...(replaces && { replaces: Number(replaces) }),
-            text,
-          },
-        ]
-      : [];
-  });
-  const until = options.get('until') ?? '';
-  return {
-    title: options.get('title') ?? '',
-    captions: captions.sort(byPosition),
-    ...(/^\d{1,9}$/.test(until) && { until: Number(until) }),
-    isPending: options.get('captions') === 'auto',
-    isComplete: options.get('captions') === 'all',
-    unplaced: options.getAll('unplaced'),
-  };
-}
-
-/** The inverse, to be appended to a hash. */
-export function formatAnnotations({
-  title,
-  captions,
-  until,
-  isPending,
-  isComplete,
-  unplaced = [],
-}: Annotations): string {
-  const options = new URLSearchParams(title ? { title } : {});
-  for (const { timeMs, step, replaces, text } of captions)
-    options.append(
-      'caption',
-      `${timeMs}ms${step === undefined ? '' : `-step${step}`}${replaces ? `-replaces${replaces}` : ''} ${text}`,
-    );
-  for (const text of unplaced) options.append('unplaced', text);
-  if (until !== undefined) options.set('until', String(until));
-  if (isPending || isComplete) options.set('captions', isPending ? 'auto' : 'all');
-  return options.size > 0 ? `&${options}` : '';
-}
 
 /** Opens a run for the duration of `use`. With `until`, it is at that step, on a branch that ends there. */
 export async function withRun<T>(

@@ -1,11 +1,11 @@
 // A recording has only single actions. This groups them into the moves that the user or the script made.
 
-import type { Action, Cluster } from '../../src/engine.js';
-import type { RecordedMove } from '../../src/model/directed-move.js';
-import { eventsOfStep } from '../../src/model/step-events.js';
-import { directedMoves } from '../../src/moves/staging/recorded.js';
-import type { UserMove } from '../../src/narration/moves/narrate.js';
-import { TRAFFIC_CLIENT } from '../../src/state/operator.js';
+import type { Action, Cluster } from '../engine.js';
+import type { RecordedMove } from '../model/directed-move.js';
+import { eventsOfStep } from '../model/step-events.js';
+import { directedMoves } from '../moves/staging/recorded.js';
+import type { UserMove } from '../narration/moves/narrate.js';
+import { TRAFFIC_CLIENT } from '../state/operator.js';
 
 /** A directed move stands for all the actions between its notes. */
 export type PostMove = UserMove & { directed?: RecordedMove };

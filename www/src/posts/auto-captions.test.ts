@@ -1,18 +1,18 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { MAX_HASH } from '../../src/engine/link.js';
-import { type Action, type Cluster, STATUS } from '../../src/engine.js';
-import { Random } from '../../src/exercises/random.js';
-import type { Language } from '../../src/i18n/index.js';
-import { leaderOf } from '../../src/model/index.js';
-import { embedPageUrl } from '../../src/state/embedding.js';
-import { Operator } from '../../src/state/operator.js';
-import { scenarioNames } from '../../src/state/scenarios.js';
-import type { Source } from '../../src/state/source.js';
-import { captionMoments } from '../../src/state/story/story.js';
-import { UndoStack } from '../../src/state/undo-stack.js';
-import { openCluster } from '../../src/testing/open-cluster.js';
-import { testSample } from '../../src/testing/sample.js';
-import { addressOf, choicesFor, figureOf, withCaptions } from './choices.js';
+import { addressOf, choicesFor, figureOf, withCaptions } from '../../app/embed-builder/choices.js';
+import { MAX_HASH } from '../engine/link.js';
+import { type Action, type Cluster, STATUS } from '../engine.js';
+import { Random } from '../exercises/random.js';
+import type { Language } from '../i18n/index.js';
+import { leaderOf } from '../model/index.js';
+import { embedPageUrl } from '../state/embedding.js';
+import { Operator } from '../state/operator.js';
+import { scenarioNames } from '../state/scenarios.js';
+import type { Source } from '../state/source.js';
+import { captionMoments } from '../state/story/story.js';
+import { UndoStack } from '../state/undo-stack.js';
+import { openCluster } from '../testing/open-cluster.js';
+import { testSample } from '../testing/sample.js';
 
 const HOME = new URL('https://example.org/');
 

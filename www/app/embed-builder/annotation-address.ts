@@ -1,0 +1,52 @@
+// A run's title and captions in the address of the Embed page.
+
+import { type Annotations, byPosition } from '../../src/posts/annotations.js';
+
+/** Reads `title=…&caption=1200ms+Text&caption=1300ms-step42+Text&until=50` from the builder's address. */
+export function parseAnnotations(hash: string): Annotations {
+  const options = new URLSearchParams(hash.slice(1));
+  const captions = options.getAll('caption').flatMap((value) => {
+    const [, time, step, replaces, text = ''] =
+      /^(\d{1,9}(?:\.\d+)?)ms(?:-step(\d{1,9}))?(?:-replaces(\d{1,9}))? (.*)$/s.exec(value) ?? [];
+    return time
+      ? [
+          {
+            timeMs: Number(time),
+            ...(step && { step: Number(step) }),
+            ...(replaces && { replaces: Number(replaces) }),
+            text,
+          },
+        ]
+      : [];
+  });
+  const until = options.get('until') ?? '';
+  return {
+    title: options.get('title') ?? '',
+    captions: captions.sort(byPosition),
+    ...(/^\d{1,9}$/.test(until) && { until: Number(until) }),
+    isPending: options.get('captions') === 'auto',
+    isComplete: options.get('captions') === 'all',
+    unplaced: options.getAll('unplaced'),
+  };
+}
+
+/** The inverse, to be appended to a hash. */
+export function formatAnnotations({
+  title,
+  captions,
+  until,
+  isPending,
+  isComplete,
+  unplaced = [],
+}: Annotations): string {
+  const options = new URLSearchParams(title ? { title } : {});
+  for (const { timeMs, step, replaces, text } of captions)
+    options.append(
+      'caption',
+      `${timeMs}ms${step === undefined ? '' : `-step${step}`}${replaces ? `-replaces${replaces}` : ''} ${text}`,
+    );
+  for (const text of unplaced) options.append('unplaced', text);
+  if (until !== undefined) options.set('until', String(until));
+  if (isPending || isComplete) options.set('captions', isPending ? 'auto' : 'all');
+  return options.size > 0 ? `&${options}` : '';
+}
