@@ -71,7 +71,7 @@ function narratorOf(
       };
     const isPast = step > recorded.end;
     const key = `${t.tag} ${isPast}`;
-    if (!texts.has(key)) texts.set(key, describeDirected(run, recorded, t, isPast));
+    if (!texts.has(key)) texts.set(key, describeDirected(run, recorded, t, { isPast }));
     const [move = '', ...details] = texts.get(key) ?? [];
     const news = narrateCluster(run, violations > 0 ? made : afterwards, t);
     const isBroken = news.sentences.some(({ topic }) => topic === 'violation');

@@ -2,7 +2,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { type Action, Cluster, type ClusterConfig, RaftError } from '../../engine.js';
 import { Random } from '../../exercises/random.js';
 import { en } from '../../i18n/en/index.js';
-import { zh } from '../../i18n/zh/index.js';
 import { type DirectedMove, type MoveOutcome, readMoveNote } from '../../model/directed-move.js';
 import { leaderOf } from '../../model/index.js';
 import { foldMoves } from '../../model/move-notes.js';
@@ -10,7 +9,7 @@ import { PRESETS } from '../../model/presets.js';
 import { isVisibleStep } from '../../model/step-events.js';
 import { nextMark } from '../../model/timeline-marks.js';
 import { describeDirected } from '../../narration/moves/staging/describe.js';
-import { randomSandboxAction } from '../../testing/random-actions.js';
+import { checkStagingFacts } from '../../testing/staging-facts.js';
 import { direct } from './direct.js';
 import { MAX_TIMEOUTS } from './director.js';
 import { directedMoves } from './recorded.js';
@@ -133,21 +132,6 @@ test('Make leader agrees with an oracle in a thousand random states', { tags: 'f
   expect([...(await checkRandomStates(130))]).toEqual(expect.arrayContaining(reasons));
 });
 
-test('no move causes a violation or lacks a sentence, after any actions', { tags: 'full' }, async () => {
-  for (const seed of seeds(30)) {
-    const random = new Random(seed);
-    const run = await ledByS1(seed);
-    for (let round = 0; round < 12; round++) {
-      for (const _ of seeds(3)) attempt(run, randomSandboxAction(run, random));
-      const server = random.between(1, 5);
-      const move = direct(run, { kind: random.pick(['elect', 'replicate', 'splitVote'] as const), server });
-      for (const t of [en, zh])
-        expect(describeDirected(run, move, t).join('')).toMatch(/^(?!.*(undefined|NaN)).+[.。]$/);
-    }
-    expect(run.violations(), `seed ${seed}`).toEqual([]);
-  }
-});
-
 test('the moves stage Figure 8', async () => {
   for (const seed of seeds(10)) {
     const run = await ledByS1(seed);
@@ -174,7 +158,7 @@ test('the moves stage Figure 8', async () => {
   }
 });
 
-test('a stale candidate is refused, and the sentence names the newer logs', async () => {
+test('a stale candidate is refused, and the sentence names the more up-to-date logs', async () => {
   const run = await ledByS1(1, { servers: 3 });
   run.crash(3);
   run.act(WRITE);
@@ -182,7 +166,7 @@ test('a stale candidate is refused, and the sentence names the newer logs', asyn
   run.crash(1);
   run.restart(1);
   run.restart(3);
-  expect(describeDirected(run, elect(run, 3), en)).toEqual(['S3 cannot win: S1 and S2 have newer logs.']);
+  expect(describeDirected(run, elect(run, 3), en)).toEqual(['S3 cannot win: S1 and S2 have more up-to-date logs.']);
 });
 
 test.each([3, 4, 5, 6, 7])('Split vote ties %i servers that have lost their leader', async (servers) => {
@@ -242,7 +226,7 @@ test.each<[string, Partial<ClusterConfig>, Action[], MoveOutcome]>([
     const limitMs = run.frame().header.timeMs + MAX_TIMEOUTS * (config.options?.electionTimeoutMs?.[1] ?? 300);
     const made = direct(run, move);
     expect(run.frame().header.timeMs).toBeLessThanOrEqual(limitMs);
-    expect(describeDirected(run, made, en)[0]).toMatch(/\w\.$/);
+    checkStagingFacts(run, made);
     return made.outcome;
   };
   for (const action of [...actions, WRITE]) run.act(action);

@@ -7,11 +7,15 @@ import { compareLogs, isUp } from '../../model/reach/connectivity.js';
 import { type Director, result } from './director.js';
 import { leaderFor } from './offer.js';
 
-/** Drops the leader's entries on their way to the others, until the server has them all on its disk. */
+/**
+ * Drops the leader's entries on their way to the others, until the server has them all on its disk. If the server is the
+ * leader, it also waits until they have been sent to each follower.
+ */
 export function replicate(director: Director, server: FrameServer): MoveResult {
   const leader = leaderFor(director.network, server);
   if (!leader) return result('noLeader');
-  director.survey(leader);
+  const network = director.survey(leader);
+  const beginMs = director.run.frame().header.timeMs;
   const isForOthers = ({ from, to, kind, entries }: FrameMessage): boolean =>
     from === leader.id &&
     to !== server.id &&
@@ -20,11 +24,18 @@ export function replicate(director: Director, server: FrameServer): MoveResult {
     compareLogs(server, leader) === 0 && server.pendingWrites + leader.pendingWrites === 0;
   const isDeposed = (): boolean => !isUp(leader) || leader.role !== ROLE.leader;
   const isManual = Boolean(director.run.experiment.cluster.network?.manual) && server !== leader;
-  director.runUntil(
-    () => isStored() || isDeposed() || isManual,
-    4,
-    () => director.drop(isForOthers),
-  );
+  const followers = server === leader ? network.members.filter(({ id }) => network.canFollow(leader, id)) : [];
+  /** By follower, the leader's last index when its latest attempt to send was dropped. */
+  const droppedAt = new Map<number, number>();
+  const dropEntries = (): void => {
+    // A new message may end before the last entry, because its size is limited.
+    for (const { to, sentMs, prevIndex, entries } of director.messages(isForOthers))
+      if (sentMs > beginMs || prevIndex + entries >= leader.lastIndex) droppedAt.set(to, leader.lastIndex);
+    director.drop(isForOthers);
+  };
+  const isSent = (): boolean =>
+    followers.every((one) => compareLogs(leader, one) <= 0 || droppedAt.get(one.id) === leader.lastIndex);
+  director.runUntil(() => (isStored() && isSent()) || isDeposed() || isManual, 4, dropEntries);
   if (isDeposed()) return result('noLeader');
   return result(isStored() ? 'done' : director.hasHeldMessage(server) ? 'held' : 'gaveUp', [leader]);
 }

@@ -2,12 +2,15 @@
 
 import { MESSAGE_KIND, ROLE } from '../../engine/frame.js';
 import type { MoveResult } from '../../model/directed-move.js';
-import type { FrameServer } from '../../model/index.js';
+import type { FrameMessage, FrameServer } from '../../model/index.js';
 import { compareLogs } from '../../model/reach/connectivity.js';
 import { type Director, result } from './director.js';
 
 /** The candidate that each voter is to vote for. */
 type Ballots = Map<FrameServer, FrameServer>;
+
+/** A candidate needs one election to learn the latest term, and more if messages are lost. */
+const MAX_CATCH_UPS = 4;
 
 export function splitVote(director: Director): MoveResult {
   const { run, network } = director;
@@ -18,19 +21,14 @@ export function splitVote(director: Director): MoveResult {
   director.runUntil(
     () => voters.every((voter) => director.isFree(voter)) && !director.isVoting(),
     3,
-    () => director.dropRivalRequests([]),
+    () => director.drop((one) => advancesElection(director, voters, one)),
   );
   if (director.survey(center).leader) return result('leaderAlive');
   const ballots = planBallots(director, voters);
   const candidates = [...new Set(ballots.values())];
   if (candidates.length === 0) return result('gaveUp');
 
-  // A candidate in an earlier term learns the current one from an election that it loses.
-  for (const candidate of candidates) {
-    if (voters.every(({ term }) => term <= candidate.term) || !director.mayTimeOut(candidate)) continue;
-    director.timeOut(candidate);
-    director.runUntil(() => !director.isVoting(), 1);
-  }
+  catchUp(director, voters, candidates);
   if (!director.startTogether(candidates)) return result('lease');
   // Every pre-vote must succeed before the first real request raises a term.
   for (const kind of [MESSAGE_KIND.preVote, MESSAGE_KIND.preVoteReply])
@@ -46,6 +44,30 @@ export function splitVote(director: Director): MoveResult {
   const tied = candidates.filter((one) => one.role === ROLE.candidate && one.term === term);
   const isTie = isCounted && tied.length > 1 && !director.survey(center).leader;
   return isTie ? result('done', tied) : result('gaveUp');
+}
+
+/** Whether a message will bring one of the voters a vote request, or a vote. */
+function advancesElection(director: Director, voters: readonly FrameServer[], message: FrameMessage): boolean {
+  const { kind, to, success } = message;
+  const { requestVote, requestVoteReply, preVote, preVoteReply } = MESSAGE_KIND;
+  const isVote = (kind === requestVoteReply || kind === preVoteReply) && success === 1;
+  const isRequest = kind === requestVote || kind === preVote;
+  return (isRequest || isVote) && voters.some(({ id }) => id === to) && director.willArrive(message);
+}
+
+/** Brings the candidates to the latest term. Each learns it from an election in which it reaches only later terms. */
+function catchUp(director: Director, voters: readonly FrameServer[], candidates: readonly FrameServer[]): void {
+  const couldElect = (one: FrameMessage): boolean =>
+    advancesElection(director, voters, one) && director.server(one.to).term <= director.server(one.from).term;
+  for (let round = 0; round < MAX_CATCH_UPS; round++) {
+    const behind = candidates.filter((candidate) => voters.some(({ term }) => term > candidate.term));
+    if (behind.length === 0 || !director.startTogether(behind)) return;
+    director.runUntil(
+      () => !director.isVoting(),
+      1,
+      () => director.drop(couldElect),
+    );
+  }
 }
 
 /** Takes as few candidates as possible, from the servers with the newest logs. Empty if one always gets a quorum. */

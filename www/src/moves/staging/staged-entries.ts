@@ -1,6 +1,6 @@
 // The entries that Replicate has left on only some servers. A story usually turns on what becomes of them.
 
-import type { Run } from '../../engine/run.js';
+import type { Run, RunState } from '../../engine/run.js';
 import type { RecordedMove } from '../../model/directed-move.js';
 import { entryIn } from '../../model/entry-history.js';
 import type { LogEntryView } from '../../model/index.js';
@@ -12,20 +12,39 @@ import { stateAt } from '../../model/step-events.js';
 /** An entry, and the servers that store it at `step`. */
 export interface StagedEntry {
   entry: LogEntryView;
+  /** The entries up to this index have the same term and the same holders. */
+  last: number;
   step: number;
   holders: number[];
   tally: Tally;
 }
 
-/** The first index that a server got during a move, or else its last one. */
-export function firstReplicated(run: Run, { begin, end }: RecordedMove, server: number): number {
-  const since = stateAt(run, begin).frame().header.events;
+/** Whether any server but those named stores an entry of the leader's log, or has compacted it. */
+export function isStoredElsewhere(state: RunState, leader: number, index: number, receiver = leader): boolean {
+  const entry = entryIn(state, leader, index);
+  const others = state.frame().servers.filter(({ id }) => id !== leader && id !== receiver);
+  return !entry || others.some(({ id }) => logHas(state, id, entry) !== false);
+}
+
+/**
+ * The first index that a server got during a move. For the leader, it is the first that nobody else stores. If there is
+ * none, it is the server's last index.
+ */
+export function firstReplicated(run: Run, { begin, end, servers: [leader] }: RecordedMove, server: number): number {
+  const before = stateAt(run, begin).frame();
+  const since = before.header.events;
+  const firstLacking = (before.servers[server - 1]?.lastIndex ?? 0) + 1;
   const state = stateAt(run, end);
   const { header, servers } = state.frame();
-  const indexes = state
+  let first = servers[server - 1]?.lastIndex ?? 0;
+  if (server === leader) {
+    while (first > 1 && !isStoredElsewhere(state, leader, first - 1)) first--;
+    return first;
+  }
+  const appended = state
     .lastEvents({ since, server, kinds: ['entriesAppended'], limit: header.events })
     .flatMap(({ kind, data }) => (kind === 'entriesAppended' ? data.first : []));
-  return Math.min(servers[server - 1]?.lastIndex ?? 0, ...indexes);
+  return Math.min(first, firstLacking, ...appended);
 }
 
 /** The first entry that the move has replicated and that no server knows to be committed. */
@@ -41,7 +60,11 @@ export function stagedEntry(run: Run, recorded: RecordedMove): StagedEntry | und
   const network = new Reach(run, state);
   const holders = servers.filter(({ id }) => logHas(state, id, entry));
   const tally = network.tally(holders, network.configurationOf(receiver));
-  return { entry, step: end, holders: holders.map(({ id }) => id), tally };
+  const isAlike = (next: LogEntryView | undefined): boolean =>
+    next?.term === entry.term && holders.every(({ id }) => logHas(state, id, next));
+  let last = entry.index;
+  while (isAlike(entryIn(state, move.server, last + 1))) last++;
+  return { entry, last, step: end, holders: holders.map(({ id }) => id), tally };
 }
 
 /** Each entry once, as the last move that staged it has left it. */

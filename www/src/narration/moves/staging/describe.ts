@@ -1,14 +1,16 @@
 // Says what came of a directed move, for the Sandbox's sentence and for a post.
 
+import { ROLE } from '../../../engine/frame.js';
 import type { Run } from '../../../engine/run.js';
 import type { RecordedMove } from '../../../model/directed-move.js';
 import type { EventView, FrameServer } from '../../../model/index.js';
-import { isRuleOn } from '../../../model/majority.js';
+import { hasMajorityRule, isRuleOn } from '../../../model/majority.js';
 import { type Milestone, type MilestoneType, milestonesAround } from '../../../model/milestones/index.js';
+import { compareLogs, isUp } from '../../../model/reach/connectivity.js';
 import { Reach } from '../../../model/reach/reach.js';
 import { stateAt } from '../../../model/step-events.js';
 import { leaderFor } from '../../../moves/staging/offer.js';
-import { firstReplicated, stagedEntry } from '../../../moves/staging/staged-entries.js';
+import { firstReplicated, isStoredElsewhere, stagedEntry } from '../../../moves/staging/staged-entries.js';
 import { languageIn } from '../../../util/language.js';
 import type { Names } from '../situation.js';
 import { en, zh } from '../strings.js';
@@ -16,12 +18,17 @@ import { chinese, english } from './strings.js';
 
 type ServerNames = Pick<Names, 'tag' | 'serverName'>;
 
-export const directedWords = (t: ServerNames, isPast = false): typeof chinese =>
+interface Tense {
+  /** Whether the run has gone on since the move. */
+  isPast?: boolean;
+}
+
+export const directedWords = (t: ServerNames, { isPast = false }: Tense = {}): typeof chinese =>
   languageIn(t.tag) === 'zh' ? chinese : english(isPast);
 
 /** The first sentence has the result, and the others add details. The run must be at the move's end, or later. */
-export function describeDirected(run: Run, recorded: RecordedMove, t: ServerNames, isPast = false): string[] {
-  return new Report(run, recorded, t, isPast).sentences().filter((one) => typeof one === 'string');
+export function describeDirected(run: Run, recorded: RecordedMove, t: ServerNames, tense: Tense = {}): string[] {
+  return new Report(run, recorded, t, tense).sentences().filter((one) => typeof one === 'string');
 }
 
 type Sentences = (string | false | undefined)[];
@@ -32,23 +39,20 @@ class Report {
   readonly #t: ServerNames;
   readonly #words: typeof chinese;
 
-  constructor(run: Run, recorded: RecordedMove, t: ServerNames, isPast: boolean) {
+  constructor(run: Run, recorded: RecordedMove, t: ServerNames, tense: Tense) {
     this.#run = run;
     this.#recorded = recorded;
     this.#t = t;
-    this.#words = directedWords(t, isPast);
+    this.#words = directedWords(t, tense);
   }
 
   sentences(): Sentences {
     const { move, outcome } = this.#recorded;
     const words = this.#words;
-    if (move.kind === 'splitVote')
-      return [outcome === 'done' ? this.#tie() : words.noTie(outcome === 'gaveUp' ? words.uneven : this.#reason())];
+    if (move.kind === 'splitVote') return [outcome === 'done' ? this.#tie() : this.#noTie()];
+    if (move.kind === 'replicate')
+      return outcome === 'done' ? this.#replication(move.server) : [this.#unfinishedReplication(move.server)];
     const name = this.#t.serverName(move.server);
-    if (move.kind === 'replicate') {
-      if (outcome === 'done') return this.#replication(move.server);
-      return [outcome === 'needless' ? words.nothingToReplicate : words.notReplicated(name, this.#reason())];
-    }
     if (outcome === 'done') return this.#win(move.server);
     if (outcome === 'needless') return [words.alreadyLeads(name)];
     const isOpen = outcome === 'held' || outcome === 'gaveUp' || outcome === 'lease';
@@ -56,12 +60,12 @@ class Report {
   }
 
   #reason(): string {
-    const { move, outcome, servers, end } = this.#recorded;
+    const { move, outcome, servers } = this.#recorded;
     const words = this.#words;
-    if (outcome === 'logBehind') return words.newerLogs(this.#names(servers), servers.length);
+    if (outcome === 'logBehind') return words.betterLogs(this.#names(servers), servers.length);
     if (outcome === 'leaderAlive' && servers.length > 0) return words.loyal(this.#names(servers), servers.length);
-    if (outcome === 'noMajority' && 'server' in move) {
-      const network = new Reach(this.#run, stateAt(this.#run, end));
+    if (outcome === 'noMajority' && move.kind !== 'splitVote') {
+      const network = this.#network();
       const server = this.#server(move.server);
       const configuration = network.configurationOf(leaderFor(network, server) ?? server);
       return words.reachesTooFew(network.tally(network.reachedBy(server), configuration));
@@ -90,7 +94,7 @@ class Report {
         : words.wins(name(id), term, this.#names(voters), voters.length),
       rival
         ? words.rivalWon(name(rival.server))
-        : refusers.length > 0 && words.refusedBy(this.#names(refusers), refusers.length),
+        : refusers.length > 0 && words.winsDespite(this.#names(refusers), refusers.length),
       lastTerm === term && words.appendsNoOp(name(id), lastIndex),
     ];
   }
@@ -102,14 +106,73 @@ class Report {
     const first = firstReplicated(this.#run, this.#recorded, id);
     const leader = { ...this.#server(leaderId) };
     const entries = words.entries(first, leader.lastIndex);
+    const isShared = isStoredElsewhere(stateAt(this.#run, this.#recorded.end), leaderId, leader.lastIndex, id);
     const summary =
-      id === leaderId ? words.keeps(name(id), entries) : words.replicates(name(leaderId), entries, name(id));
+      id === leaderId
+        ? this.#withheld(id, first, entries)
+        : (isShared ? words.replicates : words.replicatesOnly)(name(leaderId), entries, name(id));
     const staged = stagedEntry(this.#run, this.#recorded);
     if (!staged) return [summary];
-    const { entry, tally } = staged;
+    const { entry, last, tally } = staged;
     const state = stateAt(this.#run, this.#recorded.end);
     const isBlocked = tally.have >= tally.need && entry.term < leader.term && isRuleOn(state, 'commitCurrentTermOnly');
-    return [summary, words.copies(entry.index, entry.term, tally), isBlocked && words.olderTerm(name(leaderId))];
+    return [summary, words.copies(entry.index, last, entry.term, tally), isBlocked && words.olderTerm(name(leaderId))];
+  }
+
+  /** Names only the losses that the events show. A move of 0.1.9 could end before anything was sent. */
+  #withheld(leader: number, first: number, entries: string): string {
+    const words = this.#words;
+    const name = this.#t.serverName(leader);
+    const losses = this.#events('lost').filter(
+      ({ data }) =>
+        data.from === leader &&
+        (data.kind === 'InstallSnapshot' || (data.entries > 0 && data.index + data.entries >= first)),
+    );
+    const receivers = [...new Set(losses.map(({ data }) => data.to))];
+    if (receivers.length === 0) return words.stores(name, entries);
+    const isAll = this.#network().members.every(({ id }) => id === leader || receivers.includes(id));
+    return words.keeps(name, entries, isAll ? words.others : this.#names(receivers));
+  }
+
+  #unfinishedReplication(id: number): string {
+    const { outcome, servers, begin } = this.#recorded;
+    const words = this.#words;
+    const name = this.#t.serverName;
+    if (outcome === 'needless') return words.nothingToReplicate;
+    if (outcome === 'noLeader') {
+      const state = stateAt(this.#run, begin);
+      const former = leaderFor(new Reach(this.#run, state), state.frame().servers[id - 1] as FrameServer);
+      if (former) return words.deposed(name(former.id));
+    }
+    const [leaderId] = servers;
+    if (!leaderId) return words.notReplicated(name(id), this.#reason());
+    const [server, leader] = [{ ...this.#server(id) }, { ...this.#server(leaderId) }];
+    const writers = [...new Set([id, leaderId])].filter((one) => this.#server(one).pendingWrites > 0);
+    if (compareLogs(server, leader) !== 0 || writers.length === 0) {
+      const reason = writers.includes(id) ? words.writing(words.it, 1) : words.entriesLate;
+      return words.notReplicated(name(id), outcome === 'gaveUp' ? reason : this.#reason());
+    }
+    const entries = words.entries(firstReplicated(this.#run, this.#recorded, id), leader.lastIndex);
+    const alone = writers.includes(id) ? words.it : words.theLeader(name(leaderId));
+    const subject = writers.length > 1 ? this.#names(writers) : alone;
+    return words.notPersisted(name(id), entries, words.writing(subject, writers.length));
+  }
+
+  /** A note says only that the move gave up, so the reason comes from the events and the state at its end. */
+  #noTie(): string {
+    const { outcome, end } = this.#recorded;
+    const words = this.#words;
+    const [win] = this.#events('becomeLeader');
+    if (win?.server) return words.noTie(words.winner(this.#t.serverName(win.server), win.data.term));
+    if (outcome !== 'gaveUp') return words.noTie(this.#reason());
+    if (!hasMajorityRule(stateAt(this.#run, end))) return words.noTie(words.needsNoMajority);
+    const voters = this.#network().voters.filter(isUp);
+    const writers = voters.filter(({ pendingWrites }) => pendingWrites > 0).map(({ id }) => id);
+    if (writers.length > 0) return words.undecided(words.writing(this.#names(writers), writers.length));
+    const term = Math.max(...voters.map((one) => one.term));
+    const [first, second] = voters.filter((one) => one.role === ROLE.candidate && one.term === term);
+    if (second) return words.undecided(words.votesLate);
+    return words.noTie(first ? words.onlyCandidate(this.#t.serverName(first.id), term) : words.noCandidate);
   }
 
   #tie(): string {
@@ -118,6 +181,11 @@ class Report {
     const { term } = this.#server(candidates[0] ?? 1);
     const votes = candidates.map((id) => servers.filter((one) => one.term === term && one.votedFor === id).length);
     return this.#words.tie(this.#names(candidates), votes.join('–'), term);
+  }
+
+  /** At the end of the move. */
+  #network(): Reach {
+    return new Reach(this.#run, stateAt(this.#run, this.#recorded.end));
   }
 
   /** As it is at the end of the move. */

@@ -6,36 +6,53 @@ import { z } from '../strings.js';
 const HALVES = { servers: 'servers', voters: 'voters', old: 'old voters', new: 'new voters' };
 const HALVES_ZH = { servers: '节点', voters: '投票成员', old: '旧配置成员', new: '新配置成员' };
 
+const range = (first: number, last: number): string =>
+  first === last ? `${last}` : `${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
+const entriesZh = (first: number, last: number): string => (first === last ? `条目 ${last}` : `条目 ${first}–${last}`);
+
 /** They are in the past tense once the run has gone on. */
 export function english(isPast: boolean) {
   const verb = (present: string, past: string): string => (isPast ? past : present);
   const cannot = verb('cannot', 'could not');
   const is = verb('is', 'was');
   const has = (count: number): string => verb(count === 1 ? 'has' : 'have', 'had');
+  const are = verb('are', 'were');
+  const betterLogs = (voters: string, count: number): string =>
+    `${voters} ${has(count)} ${count === 1 ? 'a more up-to-date log' : 'more up-to-date logs'}`;
   return {
     wins: (server: string, term: number, voters: string, count: number) =>
       `${server} ${verb('wins', 'won')} term ${term}${count === 0 ? '' : ` with ${count === 1 ? 'a vote' : 'votes'} from ${voters}`}.`,
     takesOver: (leader: string, server: string, term: number) =>
       `${leader} ${verb('hands', 'handed')} over to ${server}, which ${verb('wins', 'won')} term ${term}.`,
     rivalWon: (rival: string) => `${rival} won an election first, which may have changed the logs.`,
-    refusedBy: (voters: string, count: number) =>
-      `Its request ${is} refused by ${voters}, whose ${count === 1 ? `log ${is}` : `logs ${verb('are', 'were')}`} newer.`,
+    winsDespite: (voters: string, count: number) =>
+      `It ${verb('wins', 'won')} although ${betterLogs(voters, count)} and ${verb(count === 1 ? 'refuses' : 'refuse', 'refused')} to vote for it.`,
     appendsNoOp: (server: string, index: number) =>
       `${server} ${verb('appends', 'appended')} a no-op as entry ${index}.`,
     cannotWin: (server: string, reason: string) => `${server} ${cannot} win: ${reason}.`,
     notElected: (server: string, reason: string) => `${server} ${is} not elected: ${reason}.`,
     alreadyLeads: (server: string) => `${server} ${is} already a leader.`,
 
-    entries: (first: number, last: number) =>
-      first === last ? `entry ${last}` : `entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`,
+    entries: (first: number, last: number) => `${first === last ? 'entry' : 'entries'} ${range(first, last)}`,
     replicates: (leader: string, entries: string, server: string) =>
+      `${leader} ${verb('replicates', 'replicated')} ${entries} to ${server}.`,
+    replicatesOnly: (leader: string, entries: string, server: string) =>
       `${leader} ${verb('replicates', 'replicated')} ${entries} only to ${server}.`,
-    keeps: (leader: string, entries: string) =>
-      `${leader} ${verb('stores', 'stored')} ${entries}, but its messages to the others ${verb('are', 'were')} lost.`,
-    copies: (index: number, term: number, { have, total, need, of }: Tally) =>
-      `Entry ${index} of term ${term} ${is} on ${have} of ${total} ${HALVES[of]}${have < need ? ', too few to commit it' : ''}.`,
+    stores: (leader: string, entries: string) => `${leader} ${verb('stores', 'stored')} ${entries}.`,
+    keeps: (leader: string, entries: string, receivers: string) =>
+      `${leader} ${verb('stores', 'stored')} ${entries}, but its messages to ${receivers} ${are} lost.`,
+    others: 'the others',
+    copies: (first: number, last: number, term: number, { have, total, need, of }: Tally) => {
+      const [noun, be, them] = first === last ? ['Entry', is, 'it'] : ['Entries', are, 'them'];
+      return `${noun} ${range(first, last)} of term ${term} ${be} on ${have} of ${total} ${HALVES[of]}${have < need ? `, too few to commit ${them}` : ''}.`;
+    },
     olderTerm: (leader: string) => `${leader} ${cannot} commit an entry of an earlier term by counting its copies.`,
     notReplicated: (server: string, reason: string) => `${server} ${verb('does', 'did')} not catch up: ${reason}.`,
+    notPersisted: (server: string, entries: string, writing: string) =>
+      `${server} ${has(1)} ${entries}, but ${writing}.`,
+    it: 'it',
+    theLeader: (leader: string) => `the leader, ${leader},`,
+    deposed: (leader: string) => `Replication ${verb('stops', 'stopped')}: ${leader} ${is} no longer the leader.`,
     nothingToReplicate: `There ${is} nothing to replicate.`,
     overwrites: (leader: string, index: number, term: number, servers: string, wasOnMajority: boolean) =>
       `${leader} has overwritten entry ${index} of term ${term} on ${servers}${wasOnMajority ? ', although a majority stored it' : ''}.`,
@@ -43,11 +60,11 @@ export function english(isPast: boolean) {
     tie: (candidates: string, votes: string, term: number) =>
       `The vote ${verb('splits', 'split')} ${votes} between ${candidates}, so nobody ${verb('wins', 'won')} term ${term}.`,
     noTie: (reason: string) => `The vote ${verb('does', 'did')} not split: ${reason}.`,
+    undecided: (reason: string) => `The election ${is} not over yet: ${reason}.`,
 
     reachesTooFew: ({ have, total, need, of }: Tally) =>
       `it ${verb('reaches', 'reached')} only ${have} of ${total} ${HALVES[of]}, and ${verb('needs', 'needed')} ${need}`,
-    newerLogs: (voters: string, count: number) =>
-      `${voters} ${has(count)} ${count === 1 ? 'a newer log' : 'newer logs'}`,
+    betterLogs,
     loyal: (voters: string, count: number) =>
       `${voters} still ${verb(count === 1 ? 'hears' : 'hear', 'heard')} from a leader`,
     reasons: {
@@ -60,7 +77,13 @@ export function english(isPast: boolean) {
       held: `messages ${verb('are', 'were')} held, waiting to be delivered`,
       gaveUp: `the replies that it ${verb('needs', 'needed')} did not arrive in time`,
     },
-    uneven: 'the votes could not be divided evenly',
+    writing: (servers: string, count: number) => `${servers} ${count === 1 ? is : are} still writing to disk`,
+    entriesLate: 'the entries did not reach it in time',
+    votesLate: `votes or vote requests ${are} still in flight`,
+    winner: (server: string, term: number) => `${server} ${verb('wins', 'won')} term ${term}`,
+    needsNoMajority: `a candidate ${verb('needs', 'needed')} no majority to win`,
+    onlyCandidate: (server: string, term: number) => `${server} ${is} the only candidate in term ${term}`,
+    noCandidate: `no server ${verb('becomes', 'became')} a candidate in a new term`,
   };
 }
 
@@ -69,31 +92,39 @@ export const chinese: ReturnType<typeof english> = {
     count === 0
       ? z`${server} 当选任期 ${term} 的 Leader。`
       : z`${server} 获得 ${voters} 的选票，当选任期 ${term} 的 Leader。`,
-  takesOver: (leader, server, term) => z`${leader} 把 Leader 转移给 ${server}，后者在任期 ${term} 当选。`,
+  takesOver: (leader, server, term) => z`${leader} 把领导权移交给 ${server}，后者在任期 ${term} 当选。`,
   rivalWon: (rival) => z`此前 ${rival} 抢先当选过，日志可能因此有变。`,
-  refusedBy: (voters) => z`${voters} 的日志比它新，拒绝投票。`,
+  winsDespite: (voters) => z`虽然 ${voters} 的日志比它新而拒绝投票，它仍获得了足够的选票。`,
   appendsNoOp: (server, index) => z`${server} 追加一条 no-op，即条目 ${index}。`,
   cannotWin: (server, reason) => z`${server} 无法当选：${reason}。`,
   notElected: (server, reason) => z`${server} 没有当选：${reason}。`,
   alreadyLeads: (server) => z`${server} 已经是 Leader。`,
 
-  entries: (first, last) => (first === last ? `条目 ${last}` : `条目 ${first}–${last}`),
-  replicates: (leader, entries, server) => z`${leader} 只把${entries} 复制给了 ${server}。`,
-  keeps: (leader, entries) => z`${leader} 保存了${entries}，但发给其他节点的消息都丢失了。`,
-  copies: (index, term, { have, total, need, of }) =>
-    `${total} 个${HALVES_ZH[of]}中有 ${have} 个存有任期 ${term} 的条目 ${index}${have < need ? '，不足以提交' : ''}。`,
+  entries: entriesZh,
+  replicates: (leader, entries, server) => z`${leader} 把${entries} 复制给了 ${server}。`,
+  replicatesOnly: (leader, entries, server) => z`${leader} 只把${entries} 复制给了 ${server}。`,
+  stores: (leader, entries) => z`${leader} 保存了${entries}。`,
+  keeps: (leader, entries, receivers) => z`${leader} 保存了${entries}，但发给 ${receivers} 的消息都丢失了。`,
+  others: '其他节点',
+  copies: (first, last, term, { have, total, need, of }) =>
+    `${total} 个${HALVES_ZH[of]}中有 ${have} 个存有任期 ${term} 的${entriesZh(first, last)}${have < need ? '，不足以提交' : ''}。`,
   olderTerm: (leader) => z`${leader} 不能仅凭副本数就提交旧任期的条目。`,
   notReplicated: (server, reason) => z`${server} 没有追上日志：${reason}。`,
+  notPersisted: (server, entries, writing) => z`${server} 已有${entries}，但 ${writing}。`,
+  it: '它',
+  theLeader: (leader) => `Leader ${leader}`,
+  deposed: (leader) => z`复制中止：${leader} 已不再是 Leader。`,
   nothingToReplicate: '没有需要复制的条目。',
   overwrites: (leader, index, term, servers, wasOnMajority) =>
     z`${leader} 覆盖了 ${servers} 上任期 ${term} 的条目 ${index}${wasOnMajority ? '，尽管它曾复制到多数派' : ''}。`,
 
   tie: (candidates, votes, term) => z`${candidates} 以 ${votes} 瓜分了选票，任期 ${term} 无人当选。`,
   noTie: (reason) => `没有出现选票瓜分：${reason}。`,
+  undecided: (reason) => `选举尚未结束：${reason}。`,
 
   reachesTooFew: ({ have, total, need, of }) =>
     `${total} 个${HALVES_ZH[of]}中它只能联系到 ${have} 个，而当选需要 ${need} 票`,
-  newerLogs: (voters) => z`${voters} 的日志比它新`,
+  betterLogs: (voters) => z`${voters} 的日志比它新`,
   loyal: (voters) => z`${voters} 仍能收到 Leader 的心跳`,
   reasons: {
     down: '它没有在运行',
@@ -102,8 +133,14 @@ export const chinese: ReturnType<typeof english> = {
     leaderAlive: '集群已有正常工作的 Leader',
     lease: '提前超时可能破坏 Leader 的租约',
     noLeader: '它联系不上 Leader',
-    held: '消息被扣留，正等待投递',
+    held: '消息已暂扣，正等待投递',
     gaveUp: '所需的响应没有及时到达',
   },
-  uneven: '选票无法均分',
+  writing: (servers) => z`${servers} 仍在写盘`,
+  entriesLate: '条目没有及时送达',
+  votesLate: '还有投票请求或选票在途中',
+  winner: (server, term) => z`${server} 当选了任期 ${term} 的 Leader`,
+  needsNoMajority: 'Candidate 无需多数派的选票就能当选',
+  onlyCandidate: (server, term) => z`任期 ${term} 只有 ${server} 一个 Candidate`,
+  noCandidate: '没有节点在新任期成为 Candidate',
 };
