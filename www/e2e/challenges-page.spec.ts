@@ -132,7 +132,7 @@ test('an exercise is marked after the answer, explains each vote, and opens its 
   // Firefox 153 crashes when WebDriver reads these items with `allInnerTexts`.
   await expect
     .poll(async () => (await question('S1').innerText()).split('\n'))
-    .toContain('S2 votes no: same last term, but the candidate’s log is shorter');
+    .toContain('S2 refuses: same last term, but the candidate’s log is shorter');
   await expect.poll(() => question('S2').getAttribute('data-mark')).toBe('right');
   await page.reload();
   await expect.poll(() => page.innerText('.score')).toBe('2 of 10 answered, 1 right');

@@ -6,7 +6,7 @@ import { Random } from '../exercises/random.js';
 import { en } from '../i18n/en/index.js';
 import { zh } from '../i18n/zh/index.js';
 import { isSpare } from '../model/index.js';
-import { withWholePress } from '../narration/moves/button-press.js';
+import { narratePress } from '../narration/moves/button-press.js';
 import { narrate, type UserMove } from '../narration/moves/narrate.js';
 import { openCluster } from '../testing/open-cluster.js';
 import { testSample } from '../testing/sample.js';
@@ -27,7 +27,7 @@ async function figure(text: string, buttons: string[]) {
 
 function captionOf(cluster: Cluster, moves: UserMove[], t = en): string {
   const { step } = cluster.frame().header;
-  const narration = narrate(cluster, moves.findLast((move) => move.step < step) as UserMove, t, { withWholePress });
+  const narration = narratePress(cluster, moves.findLast((move) => move.step < step) as UserMove, t);
   return `${narration?.move} ${narration?.result}`.replace('You pressed “B”. ', '');
 }
 

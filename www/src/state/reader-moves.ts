@@ -162,7 +162,7 @@ export class ReaderMoves {
     store.player?.pause();
     this.hasFailed.value = false;
     try {
-      const { MovePlayback, takeOver, Workbench, buttons } = await loadEngine(this.buttons.length > 0);
+      const { MovePlayback, narrate, takeOver, Workbench, buttons } = await loadEngine(this.buttons.length > 0);
       if (generation !== this.#generation || !store.run) return;
       const presses = buttons?.compileButtons(this.#script()) ?? [];
       const cluster = await takeOver(store.run);
@@ -173,7 +173,7 @@ export class ReaderMoves {
       const allowed = parseAllow(this.#attribute('allow') ?? '');
       this.#playback = new MovePlayback(store, cluster, original, {
         presses,
-        withWholePress: buttons?.withWholePress,
+        narrate: buttons?.narratePress ?? narrate,
         offersHeal: allowed.includes('partition'),
         offersRestart: allowed.includes('crash'),
       });

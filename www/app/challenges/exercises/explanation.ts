@@ -25,7 +25,7 @@ export function explanation(t: Strings, { analysis }: Exercise, question: Questi
 function election(t: Strings, { elections, majority }: LogsAnalysis, candidate: number): TemplateResult {
   const { votes } = elections[candidate - 1] as Candidacy;
   return html`${t.votes(candidate, votes.filter(({ granted }) => granted).length, majority)}
-    <ul>${votes.map(({ voter, granted, reason }) => html`<li>${t.analysis.vote(nameOf(voter), granted, reason)}</li>`)}</ul>`;
+    <ul>${votes.map(({ voter, granted, reason }) => html`<li>${t.analysis.vote(nameOf(voter), granted, t.lastEntries[reason])}</li>`)}</ul>`;
 }
 
 function reachability(t: Strings, { reachability: found }: LogsAnalysis): TemplateResult {

@@ -1,6 +1,7 @@
 import { givenLogs as enAnalysis } from '../../../src/i18n/en/given-logs.js';
 import type { Language } from '../../../src/i18n/index.js';
 import { givenLogs as zhAnalysis } from '../../../src/i18n/zh/given-logs.js';
+import { lastEntries } from '../../../src/narration/phrases/logs.js';
 import type { Leadership } from '../../../src/workshop.js';
 
 export const nameOf = (server: number): string => `S${server}`;
@@ -10,6 +11,7 @@ const brackets = (logs: number[][], separator = ', '): string =>
 
 const en = {
   analysis: enAnalysis,
+  lastEntries: lastEntries.en,
   heading: (name: string): string => `Raft exercises, set ${name}`,
   assumptions:
     'Each box is a log entry and shows its term. There is no leader at the moment, and every server is up and free to vote. The membership never changes, and there are no snapshots.',
@@ -51,6 +53,7 @@ export type Strings = typeof en;
 
 const zh: Strings = {
   analysis: zhAnalysis,
+  lastEntries: lastEntries.zh,
   heading: (name) => `Raft 练习：第 ${name} 套`,
   assumptions:
     '每个方格是一个日志条目，格中的数字是它的任期。此刻没有 Leader，所有节点都在运行，也都可以投票。不考虑成员变更和快照。',

@@ -5,7 +5,6 @@ import type {
   LogsWarningReason,
   SkippedText,
   UndecidedReason,
-  VoteReason,
 } from '../../workshop.js';
 
 /** Strings of the analysis of given logs. Servers are passed by name. */
@@ -20,8 +19,8 @@ export const givenLogs = {
   whoCanWin: (majority: number): string => `Who can win the next election? It takes ${majority} votes.`,
   wins: (name: string, votes: number): string => `${name} can win, with ${votes} ${votes === 1 ? 'vote' : 'votes'}`,
   loses: (name: string, votes: number): string => `${name} cannot win: ${votes} ${votes === 1 ? 'vote' : 'votes'}`,
-  vote: (voter: string, granted: boolean, reason: VoteReason): string =>
-    `${voter} ${granted ? 'votes yes' : 'votes no'}: ${REASONS[reason]}`,
+  vote: (voter: string, granted: boolean, reason: string): string =>
+    `${voter} ${granted ? 'grants its vote' : 'refuses'}: ${reason}`,
   overwrites: (name: string, from: number, terms: readonly number[]): string =>
     `It would overwrite the log of ${name} from index ${from} (terms ${terms.join(' ')}).`,
   survives: (entries: number): string =>
@@ -64,13 +63,4 @@ const WARNINGS: Record<LogsWarningReason, string> = {
   mixedTerms:
     'mixes terms such as T3 with plain numbers, and each was read as an entry. Remove a current term, or write all entries alike.',
   joinedTerms: 'was read as a log with one entry. Terms need spaces between them, as in “1 1 2”.',
-};
-
-const REASONS: Record<VoteReason, string> = {
-  ownVote: 'it is the candidate',
-  higherLastTerm: 'the candidate’s last term is higher',
-  longerLog: 'same last term, and the candidate’s log is longer',
-  equalLog: 'same last term and length',
-  shorterLog: 'same last term, but the candidate’s log is shorter',
-  lowerLastTerm: 'the candidate’s last term is lower',
 };

@@ -1,4 +1,4 @@
-import type { LogsErrorDetails, LogsWarningReason, SkippedKind, VoteReason } from '../../workshop.js';
+import type { LogsErrorDetails, LogsWarningReason, SkippedKind } from '../../workshop.js';
 import type { PanelWords } from '../index.js';
 
 /** 对给定日志的分析。 */
@@ -13,7 +13,7 @@ export const givenLogs: PanelWords['givenLogs'] = {
   whoCanWin: (majority) => `谁能赢得下一次选举？当选需要 ${majority} 票。`,
   wins: (name, votes) => `${name} 可以当选：${votes} 票`,
   loses: (name, votes) => `${name} 无法当选：${votes} 票`,
-  vote: (voter, granted, reason) => `${voter} ${granted ? '同意' : '拒绝'}：${REASONS[reason]}`,
+  vote: (voter, granted, reason) => `${voter} ${granted ? '同意' : '拒绝'}：${reason}`,
   overwrites: (name, from, terms) => `当选后会从索引 ${from} 起覆盖 ${name} 的日志（任期 ${terms.join(' ')}）。`,
   survives: (entries) =>
     entries === 0 ? '没有哪个条目一定会保留。' : `之后的每个 Leader 都有索引 ${entries} 及之前的日志，它们一定会保留。`,
@@ -50,15 +50,6 @@ const WARNINGS: Record<LogsWarningReason, string> = {
   cutAtCommas: '已按逗号分成多份日志，但也可以按空格来分。请用分号分隔各节点的日志。',
   mixedTerms: '混用了 T3 这种写法和纯数字，每一项都已按日志条目处理。如果它是当前任期，请删掉；否则请统一写法。',
   joinedTerms: '已按只有一个条目的日志处理。任期之间要加空格，例如“1 1 2”。',
-};
-
-const REASONS: Record<VoteReason, string> = {
-  ownVote: '投给自己',
-  higherLastTerm: 'Candidate 最后一个条目的任期更大',
-  longerLog: '最后任期相同，Candidate 的日志更长',
-  equalLog: '最后任期和日志长度都相同',
-  shorterLog: '最后任期相同，但 Candidate 的日志更短',
-  lowerLastTerm: 'Candidate 最后一个条目的任期更小',
 };
 
 function problem(details: LogsErrorDetails): string {

@@ -16,7 +16,7 @@ export interface Tally {
   have: number;
   total: number;
   need: number;
-  /** The noun that a sentence uses for them. It is `servers` if every server on screen is a voter. */
+  /** The noun that a sentence uses for them. It is `servers` only while the voters are the initial ones, so it does not change back and forth. */
   of: 'servers' | 'voters' | 'old' | 'new';
 }
 
@@ -59,12 +59,14 @@ export class Connectivity {
   readonly leader: FrameServer | undefined;
   readonly #frame: Frame;
   readonly #rules: QuorumRules;
+  readonly #initialVoters: number;
 
   constructor(run: RunState, rules = quorumRulesOf(run)) {
     const frame = run.frame();
     const { servers } = frame;
     this.#frame = frame;
     this.#rules = rules;
+    this.#initialVoters = run.experiment.cluster.servers;
     this.membership = readMembership(run);
     this.leaders = servers.filter((one) => isUp(one) && one.role === ROLE.leader).sort((a, b) => b.term - a.term);
     this.leader = this.leaders.find((leader) => {
@@ -114,7 +116,8 @@ export class Connectivity {
   tally(group: readonly FrameServer[], configuration = this.configuration): Tally {
     const isInGroup = (id: number) => group.some((one) => one.id === id);
     const { of, voters, have, need } = weakestCount(configuration, isInGroup, this.#rules.needsMajority);
-    const noun = this.#frame.servers.every((one) => isSpare(one) || voters.includes(one.id)) ? 'servers' : 'voters';
+    const allVote = this.#frame.servers.every((one) => isSpare(one) || voters.includes(one.id));
+    const noun = allVote && voters.length === this.#initialVoters ? 'servers' : 'voters';
     return { of: of === 'all' ? noun : of, have, total: voters.length, need };
   }
 
@@ -133,8 +136,8 @@ export class Connectivity {
     const configuration = this.configurationOf(server);
     const willing = group.filter((voter) => !this.#rules.comparesLogs || compareLogs(server, voter) >= 0);
     const { have, need } = this.tally(willing, configuration);
-    // A server may campaign until it knows that its removal is committed (dissertation §4.2.2).
-    const mayCampaign = isVoter(configuration, server.id) || this.membership.servers[server.id - 1]?.exit === 'leaving';
-    return mayCampaign && group.includes(server) && have >= need;
+    // Unlike `mayCampaign`, this ends once a majority stores the removal. Where a released move stops depends on that.
+    const isEligible = isVoter(configuration, server.id) || this.membership.servers[server.id - 1]?.exit === 'leaving';
+    return isEligible && group.includes(server) && have >= need;
   }
 }

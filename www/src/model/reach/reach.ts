@@ -59,6 +59,13 @@ export class Reach extends Connectivity {
     return this.reachedBy(leader).filter(({ id, term }) => term > leader.term && isMember(configuration, id));
   }
 
+  /** Whether a server accepts the heartbeats of one of `leaders`. With vote stickiness, it then ignores candidates. */
+  hearsLeader({ id, term }: FrameServer, leaders = this.leaders): boolean {
+    return leaders.some(
+      (leader) => term <= leader.term && isMember(this.configurationOf(leader), id) && this.carries(leader.id, id),
+    );
+  }
+
   /**
    * A leader without a majority that nobody can replace. It never steps down, and every possible successor needs the
    * vote of a server that still hears it.
@@ -68,9 +75,7 @@ export class Reach extends Connectivity {
     const isOn = (rule: string): boolean => isRuleOn(this.#state, rule);
     if (this.leader || !leader || this.inLaterTerm(leader).length > 0) return undefined;
     if (isOn('checkQuorum') || !isOn('voteStickiness')) return undefined;
-    const configuration = this.configurationOf(leader);
-    const isLoyal = ({ id, term }: FrameServer): boolean =>
-      term <= leader.term && isMember(configuration, id) && this.carries(leader.id, id);
+    const isLoyal = (server: FrameServer): boolean => this.hearsLeader(server, [leader]);
     // Without pre-votes, any candidate that the leader hears deposes it.
     const canDepose = (one: FrameServer): boolean => isUp(one) && !isLoyal(one) && this.carries(one.id, leader.id);
     if (!isOn('preVote') && this.voters.some(canDepose)) return undefined;

@@ -1,16 +1,49 @@
 // Extends the sentences about a button's current command to the whole press.
 
+import type { Run } from '../../engine/run.js';
 import { isWrite } from '../../model/milestones/index.js';
 import { isCandidate, isUp } from '../../model/reach/connectivity.js';
+import type { UserMove } from '../../moves/user-move.js';
+import { z } from '../phrases/chinese.js';
+import { capitalise } from '../phrases/counts.js';
 import { describeCompaction, describeState } from './cluster.js';
 import { describeStepDown } from './elections.js';
 import { describeUnreached } from './links.js';
+import { type Narration, narrate } from './narrate.js';
 import { describeAnswer, describeRefusal, isFailedOrStale, type Request, requestsOf } from './requests.js';
 import { type Sentence, say } from './sentences.js';
-import type { News, Situation } from './situation.js';
+import type { Controls, Names, News, Situation } from './situation.js';
 import { describeOutlook, describeUnconfirmedWrites, hasTakenEffect, isOverwritten } from './writes.js';
 
-export function withWholePress(now: Situation, current: News): News {
+const en = {
+  waitedInVain: 'The wait for a leader timed out.',
+  noElection: 'No election has started.',
+  onlyPreVotes: (servers: string, count: number) =>
+    `${capitalise(servers, count)} asked for pre-votes, but started no election.`,
+  elections: (count: number, won: number) => `There were ${count} elections, and ${won || 'none'} had a winner.`,
+  startedElection: (servers: string, count: number) => `${capitalise(servers, count)} started an election.`,
+  keepsChanging: (count: number) =>
+    `Leadership keeps changing: ${count} ${count === 1 ? 'election' : 'elections'} since this press.`,
+  restartedLeader: (server: string) => `${server} crashed, and restarted as a follower.`,
+};
+
+const zh: typeof en = {
+  waitedInVain: '等待 Leader 超时。',
+  noElection: '没有节点发起选举。',
+  onlyPreVotes: (servers) => z`${servers} 发出了 PreVote，但没有发起选举。`,
+  elections: (count, won) => `其间有 ${count} 轮选举，${won ? `${won} 轮选出了` : '都没有选出'} Leader。`,
+  startedElection: (servers) => z`${servers} 发起了选举。`,
+  keepsChanging: (count) => `Leader 不断更替，按下按钮后已有 ${count} 轮选举。`,
+  restartedLeader: (server) => z`${server} 宕机，重启后成了 Follower。`,
+};
+
+const stringsOf = (now: Situation): typeof en => ({ en, zh })[now.language];
+
+/** Like `narrate`, for a figure with buttons. */
+export const narratePress = (run: Run, move: UserMove, t: Names, controls?: Controls): Narration | null =>
+  narrate(run, move, t, { ...controls, withWholePress });
+
+function withWholePress(now: Situation, current: News): News {
   const { moves, actions, network, words } = now;
   const hasWaited = moves.some(({ wait }) => wait);
   const earlier = moves.slice(0, -1);
@@ -28,7 +61,7 @@ export function withWholePress(now: Situation, current: News): News {
       ...(requests.length > 0 ? describeUnconfirmedWrites(now) : []),
       ...say('snapshot', earlier.some((move) => move.actions[0]?.type === 'snapshot') && describeCompaction(now)),
       ...(hasWaited ? [...say('elections', describeElections(now)), ...describeStepDown(now)] : []),
-      ...say('stepDown', restarted && words.restartedLeader(now.name(restarted.server))),
+      ...say('stepDown', restarted && stringsOf(now).restartedLeader(now.name(restarted.server))),
       ...told,
       ...say('newLeader', elected && !told.some(({ text }) => text.includes(elected)) && words.newLeader(elected)),
       ...say('detail', ...(now.concernsLinks ? describeUnreached(now) : [])),
@@ -63,18 +96,19 @@ function keepsChanging({ network, move, milestones }: Situation): boolean {
 }
 
 function describeElections(now: Situation): string | undefined {
-  const { words, move } = now;
-  if (move.wait === 'leader' && now.isUnsettled && !now.network.leader) return words.waitedInVain;
+  const { move } = now;
+  const strings = stringsOf(now);
+  if (move.wait === 'leader' && now.isUnsettled && !now.network.leader) return strings.waitedInVain;
   const campaigns = now.since('campaigned');
   const started = new Set(campaigns.flatMap(({ term, preVote }) => (preVote ? [] : term)));
   const won = new Set(now.since('elected').map(({ term }) => term));
-  if (keepsChanging(now)) return words.keepsChanging(started.size);
+  if (keepsChanging(now)) return strings.keepsChanging(started.size);
   // The sentence about the new leader covers a single election.
   if (started.size <= 1 && won.size > 0) return undefined;
-  if (started.size > 1) return words.elections(started.size, [...won].filter((term) => started.has(term)).length);
+  if (started.size > 1) return strings.elections(started.size, [...won].filter((term) => started.has(term)).length);
   const candidates = campaigns.flatMap(({ server, preVote }) => (preVote && started.size > 0 ? [] : server));
   const asking = [...new Set(candidates)].sort((a, b) => a - b);
   if (asking.length > 0)
-    return (started.size > 0 ? words.startedElection : words.onlyPreVotes)(now.names(asking), asking.length);
-  return move.wait && now.network.leader && !now.network.voters.some(isCandidate) ? words.noElection : undefined;
+    return (started.size > 0 ? strings.startedElection : strings.onlyPreVotes)(now.names(asking), asking.length);
+  return move.wait && now.network.leader && !now.network.voters.some(isCandidate) ? strings.noElection : undefined;
 }

@@ -1,7 +1,8 @@
 // The sentences that differ in a caption, whose reader has not made the move and cannot make the next one.
 
 import type { Language } from '../../util/language.js';
-import { type en, z } from './strings.js';
+import { z } from '../phrases/chinese.js';
+import type { en } from './strings.js';
 
 const OUTCOMES = {
   confirmed: 'is confirmed',
@@ -28,7 +29,7 @@ const STEP_DOWNS = {
 const STEP_DOWNS_ZH: typeof STEP_DOWNS = {
   transfer: '退位，让位给继任者',
   noReplies: '收不到多数派的响应，主动退位',
-  noCommits: '的日志迟迟存不到多数派上，于是主动退位',
+  noCommits: '的日志迟迟未能复制到多数派，于是主动退位',
   notAVoter: '已不是投票成员，于是退位',
   unknown: '退位',
 };
@@ -96,7 +97,7 @@ export const CAPTION_WORDS: Record<Language, Partial<typeof en>> = {
     pause: (server) => `${server} 暂停。`,
     resume: (server) => `${server} 恢复运行。`,
     timeout: (server) => `${server} 选举超时。`,
-    transfer: (server) => `管理员请求把 Leader 交给 ${server}。`,
+    transfer: (server) => `管理员请求把领导权移交给 ${server}。`,
     partition: (servers) => `网络分区隔离了 ${servers}。`,
     split: '发生网络分区。',
     heal: '网络恢复。',

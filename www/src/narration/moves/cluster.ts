@@ -2,7 +2,7 @@
 
 import { STATUS } from '../../engine/frame.js';
 import { isJoint } from '../../model/configurations.js';
-import type { FrameServer } from '../../model/index.js';
+import { type FrameServer, isSpare } from '../../model/index.js';
 import { isCandidate, isUp } from '../../model/reach/connectivity.js';
 import { describeStepDown } from './elections.js';
 import { describeUnreached } from './links.js';
@@ -22,7 +22,13 @@ const FAULTS: readonly string[] = ['crash', 'partition', 'pause', 'cut'];
 export function describeState(now: Situation, move: string, details: readonly string[] = []): News {
   const obstacle = findObstacle(now);
   const membership = describeMembership(now, obstacle !== undefined);
-  const news = [...describeStepDown(now), ...describeUnconfirmedWrites(now), ...membership, ...describeSnapshot(now)];
+  const news = [
+    ...describeStepDown(now),
+    ...(now.freePlay?.describeOverwrite(now) ?? []),
+    ...describeUnconfirmedWrites(now),
+    ...membership,
+    ...describeSnapshot(now),
+  ];
   const state = obstacle
     ? [...say('obstacle', obstacle), ...say('advice', membership.length === 0 && suggestRemedy(now))]
     : describeLeadership(now, details, news);
@@ -62,7 +68,9 @@ function suggestRemedy(now: Situation): string | undefined {
   const isCut = now.run.frame().hasBadLink;
   if (tally.have >= tally.need) return isCut && now.offersHeal ? words.pressHeal : undefined;
   // Advise "restart N servers" only if any N will do. In a joint configuration or with non-voters, it matters which.
-  const isEnough = tally.of === 'servers' && !isCut && !voters.some(({ status }) => status === STATUS.paused);
+  const allVote = now.run.frame().servers.every((one) => isSpare(one) || network.configuration.voters.includes(one.id));
+  const isEnough =
+    allVote && !isJoint(network.configuration) && !isCut && !voters.some(({ status }) => status === STATUS.paused);
   return isEnough && now.offersRestart ? words.restartSome(tally) : undefined;
 }
 
@@ -114,8 +122,15 @@ function describeElection(now: Situation): string {
   const candidates = network.voters.filter((server) => isCandidate(server) && network.hasQuorum(server));
   if (candidates.length > 0) return words.askForVotes(now.names(candidates), candidates.length);
   const isUnnoticed = now.before.couldWork && now.since('campaigned').length + now.since('steppedDown').length === 0;
-  if (isUnnoticed && now.move.actions.some(({ type }) => FAULTS.includes(type))) return words.othersWait;
+  const isFault = now.move.actions.some(({ type }) => FAULTS.includes(type));
+  if (isUnnoticed && isFault && !getsHeartbeats(now)) return words.othersWait;
   return isolated ?? words.noLeader;
+}
+
+/** Whether a leader's messages reach any of the servers that could elect the next leader. */
+function getsHeartbeats({ network, run }: Situation): boolean {
+  const electors = run.frame().servers.flatMap((one) => (network.canLead(one) ? network.reachedBy(one) : []));
+  return network.leaders.some((leader) => electors.some(({ id }) => network.carries(leader.id, id)));
 }
 
 /** Describes a snapshot that is being sent to a follower, or that a follower has installed since the move. */
@@ -140,18 +155,6 @@ export function describeCompaction(now: Situation): string {
   const compacted = now.since('compacted');
   const done = asked.filter(({ id }) => compacted.some(({ server }) => server === id));
   return done.length > 0 ? words.compacted(now.names(done), done.length) : words.notCompacted;
-}
-
-/** In the Sandbox, names the members that the leader cannot reach, and that lack entries which it has just compacted. */
-export function describeSnapshotNeed(now: Situation): string | undefined {
-  const { network, words } = now;
-  const { leader, members } = network;
-  if (!now.isFreePlay || !leader || !now.since('compacted').some(({ server }) => server === leader.id))
-    return undefined;
-  if (!now.actions.some((one) => one.type === 'snapshot' && one.server === leader.id)) return undefined;
-  const reached = network.reachedBy(leader);
-  const behind = members.filter((one) => !reached.includes(one) && one.lastIndex < leader.lastIncludedIndex);
-  return behind.length > 0 ? words.needsSnapshot(now.names(behind), now.name(leader), behind.length) : undefined;
 }
 
 /** Explains why a cluster with a leader has not settled: a member lags behind, or entries are uncommitted. */

@@ -1,9 +1,7 @@
 // Sentences about a change of membership. They use the same facts as the drawing, from model/membership.ts.
 
-import { ROLE } from '../../engine/frame.js';
 import { isJoint, isMember, isVoter } from '../../model/configurations.js';
 import type { FrameServer } from '../../model/index.js';
-import { isRuleOn } from '../../model/majority.js';
 import { hasSameVoters } from '../../model/membership.js';
 import { isCandidate, isUp } from '../../model/reach/connectivity.js';
 import { describeUnreached } from './links.js';
@@ -19,9 +17,10 @@ export function describeMembership(now: Situation, isBlocked = false): Sentence[
   const { network, words, before } = now;
   const { configuration, membership } = network;
   if (isBlocked) return say('membership', describePendingChange(now));
-  const unaware = describeUnawareOfRemoval(now);
+  const unaware =
+    now.freePlay?.describeRemovedCandidates(now) ?? describeUnaware(now, unawareOfRemoval(now).filter(isCandidate));
   const open = describePendingChange(now);
-  if (open) return [...say('membership', describeStage(now), open), ...say('detail', ...unaware)];
+  if (open) return [...say('membership', now.freePlay?.describeStage(now), open), ...say('detail', ...unaware)];
 
   const { servers } = now.run.frame();
   const removed = servers.filter(
@@ -50,34 +49,12 @@ export function describeMembership(now: Situation, isBlocked = false): Sentence[
     waiting.length > 0 && !now.move.refused && words.noVoteYet(now.names(waiting), waiting.length),
   );
   const needs = hasNewVoters && words.needs(network.tally(network.voters));
-  const lost = changes.length === 0 && isChangeLost(now) && words.sameMembers;
+  const lost = changes.length === 0 && now.freePlay?.describeLostChange(now);
   return [
     ...changes,
     ...say('membership', lost),
     ...say('detail', ...describeUnreached(now, waiting), ...unaware, needs),
   ];
-}
-
-/** In the Sandbox, says what the change in progress does at this moment. */
-function describeStage(now: Situation): string | undefined {
-  const { network, words, before } = now;
-  const { configuration, leader } = network;
-  if (!now.isFreePlay || !leader) return undefined;
-  if (isJoint(configuration)) return isJoint(before.configuration) ? undefined : words.jointBegun;
-  if (!isMember(configuration, leader.id)) return words.commitsOwnRemoval(now.name(leader));
-  const joining = configuration.learners.filter((id) => !isMember(before.configuration, id));
-  return joining.length > 0 ? words.joinsAsLearner(now.names(joining), joining.length) : undefined;
-}
-
-/** In the Sandbox: whether the user has asked for a change, and a new leader lacks it. */
-function isChangeLost(now: Situation): boolean {
-  const { configuration, leader } = now.network;
-  const { before, move } = now;
-  const isAsked = now.isFreePlay && !move.refused && move.actions.some(({ type }) => type === 'changeMembership');
-  const isSame =
-    hasSameVoters(configuration, before.configuration) &&
-    `${configuration.learners}` === `${before.configuration.learners}`;
-  return isAsked && isSame && leader !== undefined && now.isNew(leader);
 }
 
 /** Describes a joint configuration, or a change that a running leader has appended but not committed. */
@@ -92,24 +69,14 @@ function describePendingChange(now: Situation): string | undefined {
 }
 
 /**
- * Describes removed servers that still campaign. The leader sends nothing more to a removed server, so that server
- * usually lacks the entry that removed it. The Sandbox says so only after a move that concerns it, or while it can disrupt.
+ * The running servers that are removed, but still count themselves as voters. The leader sends nothing more to a removed
+ * server, so that server usually lacks the entry that removed it.
  */
-function describeUnawareOfRemoval(now: Situation): string[] {
-  const { network, words, run, before } = now;
-  // After a lost pre-vote it is a follower for a while, and the Sandbox's sentence must not come and go.
-  const hasCampaigned = ({ id }: FrameServer) => now.since('campaigned').some(({ server }) => server === id);
-  const unaware = run
+export const unawareOfRemoval = ({ network, run }: Situation): FrameServer[] =>
+  run
     .frame()
     .servers.filter((server) => isUp(server) && network.membership.servers[server.id - 1]?.exit === 'removed')
-    .filter((server) => isCandidate(server) || (now.isFreePlay && server.role !== ROLE.leader && hasCampaigned(server)))
     .filter((server) => isVoter(network.configurationOf(server), server.id));
-  const describe = (servers: FrameServer[]) =>
-    servers.length > 0 ? [words.unaware(now.names(servers), servers.length)] : [];
-  if (!now.isFreePlay) return describe(unaware);
-  const concerned = unaware.filter(
-    ({ id }) => isMember(before.configuration, id) || now.actions.some((one) => 'server' in one && one.server === id),
-  );
-  const told = network.leader && isRuleOn(run, 'voteStickiness') ? concerned : unaware;
-  return [...describe(told), ...(concerned.length > 0 ? [words.stopRemoved(told.length)] : [])];
-}
+
+export const describeUnaware = (now: Situation, servers: readonly FrameServer[]): string[] =>
+  servers.length > 0 ? [now.words.unaware(now.names(servers), servers.length)] : [];

@@ -152,7 +152,7 @@ test.each<[string, Line[], string | RegExp, string | RegExp]>([
   [
     'a candidate with an old log',
     [rule('voteStickiness', false), ...on('crash', 4), WRITE, 100, ...on('restart', 4), ...on('timeout', 4), 900],
-    'S4 lost its election: S1, S2, S3 and S5 had newer logs.',
+    'S4 lost its election: S1, S2, S3 and S5 had more up-to-date logs.',
     'S4 落选：它的日志比 S1、S2、S3、S5 的旧。',
   ],
   [

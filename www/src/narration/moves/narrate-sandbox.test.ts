@@ -5,8 +5,10 @@ import type { Action, Cluster } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
 import { leaderOf } from '../../model/index.js';
+import { direct } from '../../moves/staging/direct.js';
 import { PARTITION, sandboxAfter, WRITE } from '../../testing/sandbox-steps.js';
-import { narrate } from './narrate.js';
+import { freePlay } from './free-play.js';
+import { narrate, narrateCluster } from './narrate.js';
 
 /** S2 leads five servers. A second passes after each action. */
 async function after(...actions: Action[]): Promise<Cluster> {
@@ -27,7 +29,7 @@ function move(run: Cluster, action: Action): (ms: number, t?: typeof en, isFreeP
   const made = { step, actions: [action], ...(refused && { refused }) };
   return (ms, t = en, isFreePlay = true) => {
     if (ms > 0) run.advance(ms);
-    return narrate(run, made, { ...t, isFreePlay })?.result;
+    return narrate(run, made, isFreePlay ? { ...t, freePlay } : t)?.result;
   };
 }
 
@@ -73,6 +75,81 @@ test('a write says which of two leaders got it', async () => {
   const unanswered = move(run, { ...WRITE, client: 'B', server: 2 });
   for (const ms of [0, 5_000]) expect(unanswered(ms)).toMatch(/^It went to S2, the leader of term 1\./);
   expect(unanswered(0, zh)).toContain('请求发给了任期 1 的 Leader S2。');
+});
+
+test('a write to a leader in the minority says that it cannot commit', async () => {
+  const run = await after();
+  run.act(PARTITION);
+  const write = move(run, { ...WRITE, server: 2 });
+  const stuck = 'S2 reaches only a minority of the servers, so it cannot commit the write.';
+  expect(write(50)).toBe(`${stuck} 2 of 5 servers have a copy.`);
+  expect(write(0, zh)).toBe('S2 只能联系到少数节点，无法提交这次写入。5 个节点中有 2 个保存了副本。');
+  expect(write(1_000)).toBe(`It went to S2, the leader of term 1. ${stuck} 2 of 5 servers have a copy.`);
+  expect(move(await after(), WRITE)(0)).not.toContain('cannot commit');
+  const four = await after(remove(5), crash(1), crash(3));
+  expect(move(four, { ...WRITE, server: 2 })(0)).toContain('S2 reaches only half of the voters, so it cannot commit');
+});
+
+/** Stages Figure 8 as the manual does, up to S5's second election. */
+async function figure8(part: 'b' | 'd'): Promise<Cluster> {
+  const run = await after();
+  const rounds = [
+    { leader: 1, receiver: 2 },
+    { leader: 5, receiver: 5 },
+    { leader: 1, receiver: 3 },
+  ];
+  for (const [i, { leader, receiver }] of rounds.slice(0, part === 'b' ? 2 : 3).entries()) {
+    if (i === 2) run.restart(leader);
+    direct(run, { kind: 'elect', server: leader });
+    direct(run, { kind: 'replicate', server: receiver });
+    run.crash(leader);
+  }
+  run.restart(5);
+  direct(run, { kind: 'elect', server: 5 });
+  return run;
+}
+
+test('Figure 8 (d) says that entry 2 was on a majority, and is overwritten', async () => {
+  const overwrite = (servers: string) =>
+    `S5 has overwritten entry 2 of term 2 on ${servers}, although a majority stored it. That entry was never committed.`;
+  const restart = move(await figure8('d'), { type: 'restart', server: 1 });
+  expect(restart(0)).not.toContain('overwritten');
+  expect(restart(500)).toBe(overwrite('S1, S2 and S3'));
+  expect(restart(0, zh)).toBe('S5 覆盖了 S1、S2、S3 上任期 2 的条目 2，尽管它曾复制到多数派。该条目从未提交。');
+
+  const run = await figure8('d');
+  const afterElection = { step: run.frame().header.step, actions: [] };
+  run.advance(500);
+  expect(narrateCluster(run, afterElection, { ...en, freePlay }).result).toBe(overwrite('S2 and S3'));
+  expect(move(run, { type: 'restart', server: 1 })(500)).toBe(overwrite('S1, S2 and S3'));
+  expect(move(run, crash(4))(500)).not.toContain('overwritten');
+});
+
+test('an overwritten entry that was on a minority is not said to have been on a majority', async () => {
+  const run = await figure8('b');
+  const restart = move(run, { type: 'restart', server: 1 });
+  expect(restart(500)).toBe('S1 follows S5, and has a copy of its whole log.');
+  expect(run.lastEvents({ kinds: ['entriesTruncated'], limit: 9 })).toHaveLength(2);
+});
+
+test('the others wait for a heartbeat only if none reaches them', async () => {
+  const WAIT = 'The others wait for a heartbeat.';
+  expect(move(await after(), crash(2))(0)).toBe(WAIT);
+  expect(move(await after(), PARTITION)(0)).toBe(WAIT);
+  const run = await after();
+  run.act({ type: 'changeMembership', voters: [2, 3] });
+  const crashed = move(run, crash(3));
+  for (const isFreePlay of [true, false]) {
+    expect(crashed(0, en, isFreePlay)).not.toContain(WAIT);
+    expect(crashed(0, en, isFreePlay)).toContain('S2 still thinks it leads, but has no majority.');
+  }
+});
+
+test('a cluster that has grown counts voters, and still gets advice', async () => {
+  const run = await after({ type: 'changeMembership', addLearner: 6 }, { type: 'changeMembership', addVoter: 6 });
+  expect(move(run, WRITE)(500)).toBe('6 of 6 voters have a copy.');
+  for (const server of [1, 3]) run.crash(server);
+  expect(move(run, crash(4))(0)).toBe('Only 3 of 6 voters are up, and 4 are needed for a majority. Restart one more.');
 });
 
 test('the first stage of a change is named at once', async () => {

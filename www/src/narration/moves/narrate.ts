@@ -4,7 +4,7 @@ import type { Run } from '../../engine/run.js';
 import type { Action } from '../../model/index.js';
 import { isCandidate } from '../../model/reach/connectivity.js';
 import { changesNothing, type UserMove } from '../../moves/user-move.js';
-import { describeCompaction, describeProgress, describeSnapshotNeed, describeState } from './cluster.js';
+import { describeCompaction, describeProgress, describeState } from './cluster.js';
 import { describeForcedElection, describeStepDown } from './elections.js';
 import { describeUnreached } from './links.js';
 import { describeRequests, requestsOf } from './requests.js';
@@ -20,9 +20,9 @@ export interface Narration extends News {
   result: string;
 }
 
-export interface NarrationOptions extends Controls {
+interface NarrationOptions extends Controls {
   /** Extends the sentences about a button's command to the whole press. Only a figure with buttons downloads it. */
-  withWholePress?: ((now: Situation, current: News) => News) | undefined;
+  withWholePress?: (now: Situation, current: News) => News;
 }
 
 /**
@@ -72,7 +72,11 @@ function describeMove(now: Situation): News | null {
     return { move, sentences: [...reason, ...state.sentences], isProblem: state.isProblem || !isIdle };
   }
   if (action.type === 'snapshot')
-    return { move, sentences: say('snapshot', describeCompaction(now), describeSnapshotNeed(now)), isProblem: false };
+    return {
+      move,
+      sentences: say('snapshot', describeCompaction(now), now.freePlay?.describeSnapshotNeed(now)),
+      isProblem: false,
+    };
   const state = describeState(now, move, describeTarget(now, action));
   if (action.type !== 'timeout' || button) return state;
   return { ...state, sentences: [...say('elections', describeForcedElection(now, action.server)), ...state.sentences] };

@@ -74,31 +74,18 @@ function explainAnswer(now: Situation, request: Request): Sentence[] {
   if (answer === 'mismatch') return say('answer', words.mismatch(call.key, call.expected));
   if (isOverwritten(now, call)) return say('answer', words.overwritten(now.entries([call]), 1));
   if (answer === 'failed') return [];
-  const target = describeTarget(now, request);
+  const recipient = now.freePlay?.describeRecipient(now, request) ?? [];
   if (answer === 'unanswered') {
     const isIsolated = server && isUp(server) && !network.hasQuorum(server);
     const tooFew = isIsolated && words.reachesTooFew(now.name(server), network.reachOf(server));
     const isPaused = server?.status === STATUS.paused && words.isPaused(now.name(server));
-    return say(
-      'answer',
-      target,
-      findObstacle(now) ?? (tooFew || isPaused),
-      isWrite(call) && describeOutlook(now, call),
-    );
+    const outlook = isWrite(call) && describeOutlook(now, call);
+    return [...recipient, ...say('answer', findObstacle(now) ?? (tooFew || isPaused), outlook)];
   }
   if (!isWrite(call)) return say('answer', server && describeReadPath(now, request, now.name(server)));
   const copies = copiesOf(now, call);
   if (!network.voters.some((voter) => copies.includes(voter))) return [];
-  return [...say('answer', target, words.copies(network.tally(copies))), ...describeMembership(now)];
-}
-
-/** In the Sandbox, says which of several leaders got a write. */
-function describeTarget(now: Situation, { call, server }: Request): string | undefined {
-  const { leaders } = now.network;
-  const isAmbiguous = now.isFreePlay && isWrite(call) && leaders.length > 1;
-  return isAmbiguous && server && leaders.includes(server)
-    ? now.words.wentTo(now.name(server), server.term)
-    : undefined;
+  return [...recipient, ...say('answer', words.copies(network.tally(copies))), ...describeMembership(now)];
 }
 
 function describeReadPath(

@@ -13,7 +13,9 @@ import {
 import { Reach } from '../../model/reach/reach.js';
 import { isSafetyRule } from '../../model/rules.js';
 import { type StateBeforeMove, stateBefore, type UserMove } from '../../moves/user-move.js';
-import { languageIn } from '../../util/language.js';
+import { type Language, languageIn } from '../../util/language.js';
+import { listServers } from '../phrases/counts.js';
+import type { Request } from './requests.js';
 import type { Sentence } from './sentences.js';
 import { en, zh } from './strings.js';
 
@@ -31,9 +33,18 @@ export type Names = Pick<CoreStrings, 'tag' | 'serverName' | 'isLabel'> & {
   moveWords?: Partial<typeof en>;
   /** A client whose requests are not told. */
   ignoredClient?: string;
-  /** The Sandbox names the stages of a change, and mentions a removed server only while that matters. */
-  isFreePlay?: boolean;
+  freePlay?: FreePlay;
 };
+
+/** The sentences that the Sandbox adds, from `free-play.ts`. */
+export interface FreePlay {
+  describeRecipient(now: Situation, request: Request): Sentence[];
+  describeOverwrite(now: Situation): Sentence[];
+  describeSnapshotNeed(now: Situation): string | undefined;
+  describeStage(now: Situation): string | undefined;
+  describeLostChange(now: Situation): string | undefined;
+  describeRemovedCandidates(now: Situation): string[];
+}
 
 /** What the user can do next. Advice is given only if the user can follow it, which is the default. */
 export interface Controls {
@@ -51,6 +62,7 @@ export class Situation {
   readonly before: StateBeforeMove;
   readonly offersHeal: boolean;
   readonly offersRestart: boolean;
+  readonly language: Language;
   readonly words: typeof en;
   readonly network: Reach;
   readonly milestones: Milestones;
@@ -66,15 +78,16 @@ export class Situation {
     this.before = stateBefore(run, first);
     this.offersHeal = offersHeal;
     this.offersRestart = offersRestart;
-    this.words = { ...{ en, zh }[languageIn(t.tag)], ...t.moveWords };
+    this.language = languageIn(t.tag);
+    this.words = { ...{ en, zh }[this.language], ...t.moveWords };
     this.network = new Reach(run);
     this.milestones = milestonesAround(run, first.step);
     this.#firstStep = first.step;
     this.#t = t;
   }
 
-  get isFreePlay(): boolean {
-    return this.#t.isFreePlay === true;
+  get freePlay(): FreePlay | undefined {
+    return this.#t.freePlay;
   }
 
   /** Whether this is the step at which a figure gave up waiting for the cluster to settle. */
@@ -125,7 +138,7 @@ export class Situation {
   names(servers: readonly (FrameServer | number)[]): string {
     const drawn = this.run.frame().servers.filter((server) => !isSpare(server));
     const names = servers.map((server) => this.name(server));
-    return this.words.servers(names, names.length === drawn.length);
+    return listServers[this.language](names, { areAll: names.length === drawn.length });
   }
 
   entries(writes: readonly Call[]): string {

@@ -1,9 +1,12 @@
-// The sentences about a move. They are for newcomers, so they never say no-op, seldom commit, and term only in the Sandbox.
+// The sentences about a move. They are for newcomers, so they never say no-op, seldom commit, and never term.
 // "Confirmed" always means that the client was told.
 
 import type { Call, LostElectionCause, Reply, StepDown } from '../../model/milestones/index.js';
 import type { Tally } from '../../model/reach/connectivity.js';
 import type { UserMove } from '../../moves/user-move.js';
+import { z } from '../phrases/chinese.js';
+import { capitalise, copies, list, NOUNS, NOUNS_ZH, outOf, spellOut, totalZh } from '../phrases/counts.js';
+import { whyRefused } from '../phrases/votes.js';
 
 export type Answer = 'waiting' | Reply['answer'];
 
@@ -16,17 +19,9 @@ export const GUARANTEES = [
   ['noMajority', ['I6']],
 ] as const;
 
-/** A longer list of servers is replaced by their number. */
-const MAX_NAMES = 4;
 const MAX_WRITES = 3;
-const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
-const NOUNS = { servers: 'server', voters: 'voter', old: 'old voter', new: 'new voter' };
 
 const isMajority = ({ need, total }: Tally): boolean => 2 * need > total;
-const spellOut = (number: number): string => NUMBERS[number] ?? String(number);
-const list = (items: string[]): string => new Intl.ListFormat('en-GB').format(items);
-const outOf = (have: number, { total, of }: Tally): string =>
-  `${have} of ${total} ${NOUNS[of]}${total === 1 ? '' : 's'}`;
 const needed = (tally: Tally): string =>
   `${tally.need} ${tally.need === 1 ? 'is' : 'are'} needed${isMajority(tally) ? ' for a majority' : ''}`;
 
@@ -60,9 +55,6 @@ const REFUSALS = {
 export const en = {
   /** The separator between two sentences. */
   space: ' ',
-  /** `areAll` is true if these are all the servers on screen. */
-  servers: (names: string[], areAll: boolean): string =>
-    names.length > MAX_NAMES ? `${areAll ? 'all ' : ''}${spellOut(names.length)} servers` : list(names),
   writes: (entries: string[]): string =>
     list(entries.length > MAX_WRITES ? [entries[0] ?? '', `${spellOut(entries.length - 1)} more writes`] : entries),
 
@@ -124,29 +116,19 @@ export const en = {
   askForVotes: (servers: string, count: number) =>
     `${capitalise(servers, count)} ${count === 1 ? 'asks' : 'ask'} for votes.`,
   turnedAway: (servers: string, count: number, isPreVote: boolean) =>
-    `${capitalise(servers, count)} had just heard from a leader, and ${isPreVote ? 'refused' : 'ignored'} its first request.`,
+    `${whyRefused.en({ why: 'heardLeader', voters: capitalise(servers, count), count, isPast: true })}, and ${isPreVote ? 'refused' : 'ignored'} its first request.`,
   noWinner: 'There is still no leader, because no server has won enough votes.',
-  waitedInVain: 'The wait for a leader timed out.',
-  noElection: 'No election has started.',
-  onlyPreVotes: (servers: string, count: number) =>
-    `${capitalise(servers, count)} asked for pre-votes, but started no election.`,
-  elections: (count: number, won: number) => `There were ${count} elections, and ${won || 'none'} had a winner.`,
-  startedElection: (servers: string, count: number) => `${capitalise(servers, count)} started an election.`,
   electionLost: (server: string, isPreVote: boolean, why: LostElectionCause, refusers: string, count: number) =>
     `${server} lost its ${isPreVote ? 'pre-vote' : 'election'}: ${
-      {
-        logBehind: `${refusers} had ${count === 1 ? 'a newer log' : 'newer logs'}`,
-        leaderAlive: `${refusers} still assumed a live leader`,
-        alreadyVoted: `${refusers} had already voted`,
-        tooFewVotes: 'it got too few votes',
-        noReplies: 'it got no reply',
-      }[why]
+      why === 'tooFewVotes'
+        ? 'it got too few votes'
+        : why === 'noReplies'
+          ? 'it got no reply'
+          : whyRefused.en({ why, voters: refusers, count, isPast: true })
     }.`,
   splitVote: (servers: string, count: number) =>
     `${capitalise(servers, count)} split the vote, and nobody won that election.`,
   preVoteFailed: (server: string, leader: string) => `${server}’s pre-vote failed, and ${leader} still leads.`,
-  keepsChanging: (count: number) =>
-    `Leadership keeps changing: ${count} ${count === 1 ? 'election' : 'elections'} since this press.`,
   newLeader: (server: string) => `${server} is the new leader.`,
   newLeaderWith: (server: string, entry: string) => `${server} is the new leader, and still has ${entry}.`,
   newLeaderAfterDelete: (server: string, key: string) => `${server} is the new leader, and ${key} is still deleted.`,
@@ -167,7 +149,6 @@ export const en = {
   twoLeaders: (servers: string) => `${servers} both lead, and each can confirm writes without the other.`,
   /** Only a post gives the cause. */
   stepsDown: (server: string, _cause: StepDown, _name: (id: number) => string) => `${server} steps down.`,
-  restartedLeader: (server: string) => `${server} crashed, and restarted as a follower.`,
   unreached: (servers: string, leader: string) => `The leader, ${leader}, cannot reach ${servers}.`,
   cutOff: (servers: string, leader: string, count: number) =>
     `${capitalise(servers, count)} cannot reach the leader, ${leader}.`,
@@ -182,7 +163,7 @@ export const en = {
   needsWrite: (leader: string) => `${leader} can commit its older entries only together with a new write.`,
   compacting: 'The snapshot is being written.',
   compacted: (servers: string, count: number) =>
-    `${capitalise(servers, count)} replaced the applied part of the log with a snapshot.`,
+    `${capitalise(servers, count)} ${count === 1 ? 'replaces the applied part of its log' : 'replace the applied part of their logs'} with a snapshot.`,
   notCompacted: 'No log has become shorter.',
 
   notMember: (server: string) => `${server} is not in the cluster.`,
@@ -198,15 +179,6 @@ export const en = {
     `${capitalise(servers, count)} ${count === 1 ? 'has' : 'have'} a vote now.`,
   demoted: (servers: string, count: number) =>
     `${capitalise(servers, count)} ${count === 1 ? 'keeps' : 'keep'} the log, without a vote.`,
-  wentTo: (server: string, term: number) => `It went to ${server}, the leader of term ${term}.`,
-  joinsAsLearner: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${count === 1 ? 'joins as a learner' : 'join as learners'}, without a vote.`,
-  jointBegun: 'Joint consensus has begun.',
-  commitsOwnRemoval: (leader: string) => `${leader} still leads, to commit its own removal.`,
-  sameMembers: 'The membership is unchanged.',
-  needsSnapshot: (servers: string, leader: string, count: number) =>
-    `${capitalise(servers, count)} ${count === 1 ? 'lacks' : 'lack'} some of those entries, so ${leader} can only send the snapshot.`,
-  stopRemoved: (count: number): string => `Crash ${count === 1 ? 'it' : 'them'} to stop that.`,
   removed: (servers: string, count: number) => `${capitalise(servers, count)} ${count === 1 ? 'is' : 'are'} removed.`,
   needs: (tally: Tally) => `A write now needs ${outOf(tally.need, tally)}.`,
   changeOpen: 'The change is not complete yet.',
@@ -217,10 +189,7 @@ export const en = {
       ? `${servers} does not know that it was removed, and asks for votes.`
       : `${capitalise(servers, count)} do not know that they were removed, and ask for votes.`,
 
-  copies: (tally: Tally) =>
-    tally.total === 1 && tally.of === 'servers'
-      ? 'The only server has the only copy.'
-      : `${outOf(tally.have, tally)} ${tally.have === 1 ? 'has' : 'have'} a copy.`,
+  copies: copies.en,
   hadNoLeader: 'There was no leader yet.',
   didNotLead: (server: string) => `${server} was not the leader.`,
   wasDown: (server: string) => `${server} was down.`,
@@ -268,24 +237,6 @@ export const en = {
   theRead: 'its read',
 };
 
-/** Capitalises a count such as "five servers" for the start of a sentence. Server names stay as they are. */
-function capitalise(servers: string, count: number): string {
-  return count > MAX_NAMES ? servers.charAt(0).toUpperCase() + servers.slice(1) : servers;
-}
-
-/**
- * Fills a Chinese template. Its spaces are meant to set off Latin names and keys, so a space that ends up between two
- * Chinese characters is removed.
- */
-export function z(parts: TemplateStringsArray, ...values: (string | number)[]): string {
-  const SPACE = '\uFDD1';
-  return String.raw({ raw: parts.map((part) => part.replaceAll(' ', SPACE)) }, ...values)
-    .replace(/(?<=[\p{Script=Han}）”])\uFDD1(?=\p{Script=Han})/gu, '')
-    .replaceAll(SPACE, ' ');
-}
-
-const NOUNS_ZH = { servers: '节点', voters: '投票成员', old: '旧投票成员', new: '新投票成员' };
-const totalZh = ({ total, of }: Tally): string => `${total} 个${NOUNS_ZH[of]}`;
 const neededZh = (tally: Tally): string => `${isMajority(tally) ? '多数派' : '至少'}需要 ${tally.need} 个`;
 const ANSWERS_ZH: Record<Answer, string> = {
   waiting: '已发出',
@@ -308,8 +259,6 @@ const REFUSALS_ZH: typeof REFUSALS = {
 
 export const zh: typeof en = {
   space: '',
-  servers: (names, areAll) =>
-    names.length > MAX_NAMES ? `${areAll ? '全部 ' : ''}${names.length} 个节点` : names.join('、'),
   writes: (entries) =>
     entries.length > MAX_WRITES ? z`${entries[0] ?? ''} 等 ${entries.length} 次写入` : entries.join('、'),
 
@@ -319,7 +268,7 @@ export const zh: typeof en = {
   pause: (server) => z`你暂停了 ${server}。`,
   resume: (server) => z`你让 ${server} 恢复了运行。`,
   timeout: (server) => z`你让 ${server} 的选举计时器超时了。`,
-  transfer: (server) => z`你请求把 Leader 交给 ${server}。`,
+  transfer: (server) => z`你请求把领导权移交给 ${server}。`,
   partition: (servers) => z`你隔离了 ${servers}。`,
   split: '你制造了网络分区。',
   heal: '你恢复了网络。',
@@ -363,26 +312,18 @@ export const zh: typeof en = {
   noLeader: '目前还没有 Leader。',
   askForVotes: (servers) => z`${servers} 正在请求投票。`,
   turnedAway: (servers, _, isPreVote) =>
-    z`${servers} 刚收到过 Leader 的消息，${isPreVote ? '拒绝' : '忽略'}了它的第一次请求。`,
+    `${whyRefused.zh({ why: 'heardLeader', voters: servers })}，${isPreVote ? '拒绝' : '忽略'}了它的第一次请求。`,
   noWinner: '没有节点拿到足够的选票，仍未选出 Leader。',
-  waitedInVain: '等待 Leader 超时。',
-  noElection: '没有节点发起选举。',
-  onlyPreVotes: (servers) => z`${servers} 发出了 PreVote，但没有发起选举。`,
-  elections: (count, won) => `其间有 ${count} 轮选举，${won ? `${won} 轮选出了` : '都没有选出'} Leader。`,
-  startedElection: (servers) => z`${servers} 发起了选举。`,
   electionLost: (server, isPreVote, why, refusers) =>
     z`${server} ${isPreVote ? '的 PreVote 没有通过' : '落选'}：${
-      {
-        logBehind: z`它的日志比 ${refusers} 的旧`,
-        leaderAlive: z`${refusers} 认为 Leader 还在`,
-        alreadyVoted: z`${refusers} 已经投过票`,
-        tooFewVotes: '得票不够',
-        noReplies: '没有收到任何响应',
-      }[why]
+      why === 'tooFewVotes'
+        ? '得票不够'
+        : why === 'noReplies'
+          ? '没有收到任何响应'
+          : whyRefused.zh({ why, voters: refusers })
     }。`,
   splitVote: (servers) => z`选票被 ${servers} 瓜分，这一轮没有选出 Leader。`,
   preVoteFailed: (server, leader) => z`${server} 的 PreVote 没有通过，${leader} 仍是 Leader。`,
-  keepsChanging: (count) => `Leader 不断更替，这次按下后已有 ${count} 轮选举。`,
   newLeader: (server) => z`${server} 成为新的 Leader。`,
   newLeaderWith: (server, entry) => z`${server} 成为新的 Leader，${entry} 还在。`,
   newLeaderAfterDelete: (server, key) => z`${server} 成为新的 Leader，对 ${key} 的删除仍然有效。`,
@@ -399,7 +340,6 @@ export const zh: typeof en = {
   withoutMajority: (server) => z`${server} 仍以为自己是 Leader，但凑不齐多数派。`,
   twoLeaders: (servers) => z`${servers} 都是 Leader，各自都能确认写入。`,
   stepsDown: (server) => z`${server} 退位。`,
-  restartedLeader: (server) => z`${server} 宕机，重启后成了 Follower。`,
   unreached: (servers, leader) => z`${servers} 收不到 Leader ${leader} 的消息。`,
   cutOff: (servers, leader) => z`${servers} 的消息到不了 Leader ${leader}。`,
   waitsForLeader: (server, leader) => z`${server} 还没收到 Leader ${leader} 的消息。`,
@@ -421,23 +361,13 @@ export const zh: typeof en = {
   learning: (servers) => z`${servers} 先接收日志副本，暂时没有投票权。`,
   votes: (servers) => z`${servers} 已有投票权。`,
   demoted: (servers) => z`${servers} 继续接收日志，但不再投票。`,
-  wentTo: (server, term) => z`请求发给了任期 ${term} 的 Leader ${server}。`,
-  joinsAsLearner: (servers) => z`${servers} 以 Learner 身份加入，没有投票权。`,
-  jointBegun: '已进入联合共识。',
-  commitsOwnRemoval: (leader) => z`${leader} 暂时仍是 Leader，负责提交移除自己的配置。`,
-  sameMembers: '集群成员没有变化。',
-  needsSnapshot: (servers, leader) => z`${servers} 还缺少其中的条目，${leader} 只能改发快照。`,
-  stopRemoved: (count) => `让${count === 1 ? '它' : '它们'}宕机即可停止。`,
   removed: (servers) => z`${servers} 已被移除。`,
   needs: (tally) => `现在写入需要 ${totalZh(tally)}中的 ${tally.need} 个。`,
   changeOpen: '这次变更还没有完成。',
   bothMajorities: (tally) => `写入需要新旧两组投票成员各自的${isMajority(tally) ? '多数派' : '半数'}。`,
   unaware: (servers) => z`${servers} 不知道自己已被移除，还在请求投票。`,
 
-  copies: (tally) =>
-    tally.total === 1 && tally.of === 'servers'
-      ? '只有一个节点，也就只有一份副本。'
-      : `${totalZh(tally)}中有 ${tally.have} 个保存了副本。`,
+  copies: copies.zh,
   hadNoLeader: '当时还没有 Leader。',
   didNotLead: (server) => z`${server} 当时不是 Leader。`,
   wasDown: (server) => z`${server} 当时没有运行。`,

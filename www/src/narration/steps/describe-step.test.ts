@@ -23,7 +23,7 @@ async function sentencesOf(text: string, names?: string[]): Promise<string> {
 
 test('an election and a write can be followed from the sentences', async () => {
   const all = await sentencesOf('servers 5\nelect S1\nwrite x = 1');
-  expect(all).toContain('S2 votes for S1 in term 1: S1’s log is not behind its own.');
+  expect(all).toContain('S2 votes for S1 in term 1: S1’s log is at least as up to date.');
   expect(all).toContain('S1 has enough votes and leads term 1. It appends a no-op as entry 1.');
   expect(all).toContain('S1 commits entry 2 and answers the client: it knows of copies on 3 of 5 voters.');
 });
@@ -74,7 +74,7 @@ const CLAIMS = [
   claim(/^S(\d) .*leads term (\d+)/, 'becomeLeader', ({ term }) => [term]),
   claim(/^S(\d) .*starts term (\d+)/, 'becomeCandidate', ({ term }) => [term]),
   claim(/^S(\d) .*votes? for S(\d) in term (\d+)/, 'voteGranted', ({ candidate, term }) => [candidate, term]),
-  claim(/^S(\d) .*rejects S(\d)’s \S*vote request/, 'voteDenied', ({ candidate }) => [candidate]),
+  claim(/^S(\d) .*refuses S(\d)’s \S*vote request/, 'voteDenied', ({ candidate }) => [candidate]),
   claim(/^S(\d) .*appends .*?entr\w+ (?:\d+–)?(\d+)/, 'entriesAppended', ({ last }) => [last]),
   claim(/^S(\d) commits entr\w+ (?:\d+–)?(\d+)/, 'commitAdvanced', ({ to }) => [to]),
   claim(/^S(\d) .*that entry (\d+) is committed/, 'commitAdvanced', ({ to }) => [to]),

@@ -3,6 +3,8 @@
 import type { VoteDenial } from '../../catalog/types.js';
 import { hasBit } from '../../model/configurations.js';
 import { isSpare } from '../../model/index.js';
+import { isUpToDate } from '../phrases/logs.js';
+import { type VoteRefusal, whyRefused } from '../phrases/votes.js';
 import { messageNoun, NOTHING, type Phrase, say } from './phrases.js';
 import type { Step } from './step.js';
 
@@ -58,9 +60,8 @@ function grantedVote(step: Step): Phrase | undefined {
       `${me} would vote for ${candidate} in term ${term}.`,
       `${me} 表示愿意在任期 ${term} 投票给 ${candidate}。`,
     );
-  const why = step.isOn('electionRestriction')
-    ? say(`: ${candidate}’s log is not behind its own`, '：对方的日志不比自己旧')
-    : NOTHING;
+  const log = isUpToDate(candidate);
+  const why = step.isOn('electionRestriction') ? say(`: ${log.en}`, `：${log.zh}`) : NOTHING;
   return say(
     `${subject.en} votes for ${candidate} in term ${term}${why.en}.`,
     `${subject.zh}在任期 ${term} 投票给 ${candidate}${why.zh}。`,
@@ -77,7 +78,7 @@ function deniedVote(step: Step): Phrase | undefined {
     whyDenied(step, denial.reason),
   ];
   const verb =
-    denial.reason.type === 'leaderAlive' && !denial.preVote ? say('ignores', '忽略') : say('rejects', '拒绝');
+    denial.reason.type === 'leaderAlive' && !denial.preVote ? say('ignores', '忽略') : say('refuses', '拒绝');
   return say(
     `${subject.en} ${verb.en} ${candidate}’s ${vote.en} request: ${why.en}.`,
     `${subject.zh}${verb.zh} ${candidate} 的${vote.zh}请求：${why.zh}。`,
@@ -85,23 +86,18 @@ function deniedVote(step: Step): Phrase | undefined {
 }
 
 function whyDenied(step: Step, reason: VoteDenial): Phrase {
-  switch (reason.type) {
-    case 'staleTerm':
-      return say(`it is already in term ${reason.currentTerm}`, `自己已在任期 ${reason.currentTerm}`);
-    case 'alreadyVoted':
-      if (reason.votedFor === step.id) return say('it has voted for itself in this term', '本任期已投给自己');
-      return say(
-        `it has voted for ${step.name(reason.votedFor)} in this term`,
-        `本任期已投给 ${step.name(reason.votedFor)}`,
-      );
-    case 'logBehind':
-      return say('its own log is more up to date', '对方的日志比自己旧');
-    case 'leaderAlive':
-      if (step.isLeader) return say('it is a leader itself', '自己就是 Leader');
-      // A server that has just restarted also waits, although it knows no leader.
-      if (!step.server.leader) return say('a leader may still be alive', 'Leader 可能还在');
-      return say('it heard from a leader recently', '刚收到过 Leader 的消息');
-  }
+  const refusal: VoteRefusal = { why: reason.type };
+  if (reason.type === 'staleTerm') refusal.term = reason.currentTerm;
+  // A server that has just restarted also waits, although it knows no leader.
+  if (reason.type === 'leaderAlive' && step.server.leader) refusal.why = 'heardLeader';
+  if (reason.type === 'leaderAlive' && step.isLeader) refusal.why = 'isLeader';
+  if (reason.type !== 'alreadyVoted') return say(whyRefused.en(refusal), whyRefused.zh(refusal));
+  const name = step.name(reason.votedFor);
+  const whom = reason.votedFor === step.id ? say('itself', '自己') : say(name, name);
+  return say(
+    `${whyRefused.en({ ...refusal, votedFor: whom.en })} in this term`,
+    `本任期${whyRefused.zh({ ...refusal, votedFor: whom.zh })}`,
+  );
 }
 
 function retreat(step: Step): Phrase | undefined {
@@ -110,7 +106,7 @@ function retreat(step: Step): Phrase | undefined {
   if (reason === 'noQuorum') return step.quote('becomeFollower');
   if (reason !== 'votesDenied') return undefined;
   return say(
-    `${me} is a follower again: too many voters have rejected it.`,
+    `${me} is a follower again: too many voters have refused it.`,
     `${me} 收到的拒绝太多，已无法当选，退回 Follower。`,
   );
 }
@@ -123,7 +119,7 @@ function countedVote(step: Step): Phrase | undefined {
   const count = step.count((id) => hasBit(step.server.votesGranted, id));
   if (!counted.granted)
     return say(
-      `${me} gets ${name}’s rejection: it still has ${count.en}.`,
+      `${me} gets ${name}’s refusal: it still has ${count.en}.`,
       `${me} 被 ${name} 拒绝，得票不变（${count.zh}）。`,
     );
   const whose = counted.voter === step.id ? say('its own', '自己') : say(`${name}’s`, ` ${name} `);

@@ -22,7 +22,10 @@ export function describeIgnored(step: Step): Phrase | undefined {
   };
   const [why, noun] = [reasons[reason], messageNoun(message)];
   if (!why) return step.quote('messageIgnored');
-  const verb = step.sent.some(({ success }) => success === false) ? say('rejects', '拒绝') : say('ignores', '忽略');
+  const asksForVote = message.kind === 'RequestVote' || message.kind === 'PreVote';
+  const verb = step.sent.some(({ success }) => success === false)
+    ? say(asksForVote ? 'refuses' : 'rejects', '拒绝')
+    : say('ignores', '忽略');
   return say(`${me} ${verb.en} ${from}’s ${noun.en}: ${why.en}.`, `${me} ${verb.zh} ${from} 的${noun.zh}：${why.zh}。`);
 }
 

@@ -5,6 +5,7 @@ import { ROLE } from '../../engine/frame.js';
 import { can, type Run, type RunState } from '../../engine/run.js';
 import { type EventView, type MessageView, ROLE_NAMES } from '../../model/index.js';
 import { latestEvents } from '../../model/latest-events.js';
+import { type VoteRefusal, whyRefused } from '../../narration/phrases/votes.js';
 import { ANYWHERE, type Drawing, isRecent, type Pointer, type ViewContext } from './drawing.js';
 import { entryBox, serverDot, type Tone, verdict } from './parts.js';
 import styles from './vote.css?inline';
@@ -106,12 +107,8 @@ const en = {
   asks: (candidate: string, voter: string) => `${candidate} asks ${voter}.`,
   pending: 'Request in flight',
   granted: 'Granted: log is up to date',
-  grantedBehind: 'Granted, although the log is behind',
-  logBehind: 'Refused: log is behind',
-  alreadyVoted: (name: string) => `Refused: already voted for ${name}`,
-  staleTerm: (term: number) => `Refused: already in term ${term}`,
-  isLeader: (name: string) => `Refused: ${name} is the leader`,
-  leaderAlive: 'Refused: a leader was heard recently',
+  grantedBehind: 'Granted to a less up-to-date log',
+  refused: (refusal: VoteRefusal) => `Refused: ${whyRefused.en(refusal)}`,
 };
 
 const zh: typeof en = {
@@ -127,29 +124,20 @@ const zh: typeof en = {
   asks: (candidate, voter) => `${candidate} 向 ${voter} 请求投票。`,
   pending: '请求尚未到达',
   granted: '同意：日志至少一样新',
-  grantedBehind: '日志落后，却得到了选票',
-  logBehind: '拒绝：日志落后',
-  alreadyVoted: (name) => `拒绝：已投给 ${name}`,
-  staleTerm: (term) => `拒绝：已进入任期 ${term}`,
-  isLeader: (name) => `拒绝：${name} 自己就是 Leader`,
-  leaderAlive: '拒绝：刚收到过 Leader 的消息',
+  grantedBehind: '日志较旧，却得到了选票',
+  refused: (refusal) => `拒绝：${whyRefused.zh(refusal)}`,
 };
 
 function outcomeOf({ answer, voter, isBehind }: VoteFacts, w: typeof en, name: (id: number) => string): [string, Tone] {
-  switch (answer.type) {
-    case 'pending':
-      return [w.pending, 'plain'];
-    case 'granted':
-      return isBehind ? [w.grantedBehind, 'bad'] : [w.granted, 'ok'];
-    case 'alreadyVoted':
-      return [w.alreadyVoted(name(answer.votedFor)), 'warn'];
-    case 'isLeader':
-      return [w.isLeader(name(voter)), 'warn'];
-    case 'staleTerm':
-      return [w.staleTerm(answer.currentTerm), 'warn'];
-    default:
-      return [w[answer.type], 'warn'];
-  }
+  if (answer.type === 'pending') return [w.pending, 'plain'];
+  if (answer.type === 'granted') return isBehind ? [w.grantedBehind, 'bad'] : [w.granted, 'ok'];
+  const refusal: VoteRefusal = {
+    why: answer.type === 'leaderAlive' ? 'heardLeader' : answer.type,
+    voters: name(voter),
+  };
+  if (answer.type === 'alreadyVoted') refusal.votedFor = name(answer.votedFor);
+  if (answer.type === 'staleTerm') refusal.term = answer.currentTerm;
+  return [w.refused(refusal), 'warn'];
 }
 
 /** The words of the drawing, which a poster has too. */

@@ -1,8 +1,10 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { RaftError } from '../../engine.js';
+import { lastEntries } from '../../narration/phrases/logs.js';
 import { errorText } from '../../state/failure.js';
 import { openWorkshop } from '../../ui/lab/open-workshop.js';
 import { PanelView } from '../../ui/view.js';
+import { languageIn } from '../../util/language.js';
 import type { Candidacy, LogsAnalysis, LogsErrorDetails, Reachability } from '../../workshop.js';
 
 /** Figure 8 (c) of the paper. */
@@ -76,12 +78,13 @@ export class GivenLogsView extends PanelView {
 
   #election({ candidate, canWin, votes, overwrites }: Candidacy, name: Name): TemplateResult {
     const words = this.t.givenLogs;
+    const reasons = lastEntries[languageIn(this.t.tag)];
     const granted = votes.filter((vote) => vote.granted).length;
     return html`
       <details class=${canWin ? 'wins' : 'loses'}>
         <summary>${(canWin ? words.wins : words.loses)(name(candidate), granted)}</summary>
         <ul>
-          ${votes.map((vote) => html`<li>${words.vote(name(vote.voter), vote.granted, vote.reason)}</li>`)}
+          ${votes.map((vote) => html`<li>${words.vote(name(vote.voter), vote.granted, reasons[vote.reason])}</li>`)}
           ${overwrites.map(({ server, fromIndex, terms }) => html`<li><b>${words.overwrites(name(server), fromIndex, terms)}</b></li>`)}
         </ul>
       </details>

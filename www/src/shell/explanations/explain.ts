@@ -3,7 +3,7 @@
 import { ROLE, STATUS, TIMER } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import { configurationIndexes, isVoter, storedConfigurations } from '../../model/configurations.js';
+import { mayCampaign } from '../../model/campaigns.js';
 import { type GivenLogs, isGivenEntry } from '../../model/given-logs.js';
 import { type FrameMessage, type FrameServer, KIND_NAMES, type LogEntryView } from '../../model/index.js';
 import { LETTER, type Mark, type Overwritten } from '../../model/log-cells.js';
@@ -101,13 +101,6 @@ export function explainTimer(run: Run, id: number, t: CoreStrings): Explanation 
   if (timerKind === TIMER.heartbeat) return explanation(words, words.heartbeatTimer(ms), words.leader(name));
   const outcome = !mayCampaign(run, server) ? 'nonVoter' : role === ROLE.follower ? 'follower' : 'candidate';
   return explanation(words, words.electionTimer(ms), words[outcome](name));
-}
-
-/** As in the core: a server also campaigns while the entry that takes its vote is uncommitted (dissertation §4.2.2). */
-function mayCampaign(run: Run, { id, commitIndex }: FrameServer): boolean {
-  const [before, last] = storedConfigurations(run, id, configurationIndexes(run)).slice(-2);
-  const isLeaving = before && last && last.index > commitIndex && isVoter(before, id);
-  return isLeaving || isVoter(run.inspect(id).configuration, id);
 }
 
 /** `null` for an empty cell without marks. */

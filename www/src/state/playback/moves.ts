@@ -7,13 +7,8 @@ import type { Words } from '../../model/index.js';
 import type { Story } from '../../model/story.js';
 import type { MoveRequest } from '../../moves/offer.js';
 import { findScriptKey, makeMove } from '../../moves/play.js';
-import {
-  describeCluster,
-  type Narration,
-  type NarrationOptions,
-  narrate,
-  type UserMove,
-} from '../../narration/moves/narrate.js';
+import { describeCluster, type Narration, type narrate, type UserMove } from '../../narration/moves/narrate.js';
+import type { Controls } from '../../narration/moves/situation.js';
 import { MAX_SPEED } from '../../player.js';
 import type { Store } from '../store.js';
 import { moveTo, positionOf } from '../story/pacing.js';
@@ -22,6 +17,7 @@ import { PLANNED_SPEED, planMovePace } from './move-pace.js';
 import { Playback } from './playback.js';
 
 export { takeOver } from '../../moves/take-over.js';
+export { narrate } from '../../narration/moves/narrate.js';
 
 /** The author's run and its playback, which are set aside while the reader plays. */
 export interface Original {
@@ -30,7 +26,9 @@ export interface Original {
 }
 
 /** The optional moves that a figure offers. */
-export interface Offer extends NarrationOptions {
+export interface Offer extends Controls {
+  /** With buttons, it describes a whole press. */
+  narrate: typeof narrate;
   /** What each of the author's buttons does. */
   presses: readonly ((cluster: Cluster) => UserMove[])[];
 }
@@ -72,7 +70,7 @@ export class MovePlayback extends Playback {
     const { run, store } = this;
     const { step } = run.frame().header;
     const move = this.story && this.#moves.findLast((one) => one.step < step);
-    return (move && narrate(run, move, store.t, this.#offer)) ?? describeCluster(run, store.t, this.#offer);
+    return (move && this.#offer.narrate(run, move, store.t, this.#offer)) ?? describeCluster(run, store.t, this.#offer);
   }
 
   override get caption(): Words {
@@ -101,7 +99,7 @@ export class MovePlayback extends Playback {
     const given = this.known?.given;
     this.#moves = [...earlier, ...moves];
     moveTo(paced, last);
-    const { move: said = '', result = '' } = narrate(cluster, lastMove, store.t, this.#offer) ?? {};
+    const { move: said = '', result = '' } = this.#offer.narrate(cluster, lastMove, store.t, this.#offer) ?? {};
     store.host.announce('move', `${said} ${result}`);
     if (!showsResult) cluster.seek(move.step + Math.max(1, move.actions.length));
     this.#latest.value = { branch, headStep, moments: [], stops: [], knots, rest: last, ...(given && { given }) };

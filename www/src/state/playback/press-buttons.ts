@@ -1,4 +1,4 @@
 // Joins an author's buttons with their narration. Only a figure with buttons downloads this module.
 
 export { compileButtons } from '../../moves/press.js';
-export { withWholePress } from '../../narration/moves/button-press.js';
+export { narratePress } from '../../narration/moves/button-press.js';

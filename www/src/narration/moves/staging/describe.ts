@@ -12,8 +12,8 @@ import { stateAt } from '../../../model/step-events.js';
 import { leaderFor } from '../../../moves/staging/offer.js';
 import { firstReplicated, isStoredElsewhere, stagedEntry } from '../../../moves/staging/staged-entries.js';
 import { languageIn } from '../../../util/language.js';
+import { listServers } from '../../phrases/counts.js';
 import type { Names } from '../situation.js';
-import { en, zh } from '../strings.js';
 import { chinese, english } from './strings.js';
 
 type ServerNames = Pick<Names, 'tag' | 'serverName'>;
@@ -213,6 +213,6 @@ class Report {
 
   #names(ids: readonly number[]): string {
     const names = ids.toSorted((a, b) => a - b).map((id) => this.#t.serverName(id));
-    return { en, zh }[languageIn(this.#t.tag)].servers(names, false);
+    return listServers[languageIn(this.#t.tag)](names);
   }
 }

@@ -1,7 +1,7 @@
 // The sentences about directed moves. Whoever stages a run knows terms and entries, so these name them.
 
 import type { Tally } from '../../../model/reach/connectivity.js';
-import { z } from '../strings.js';
+import { z } from '../../phrases/chinese.js';
 
 const HALVES = { servers: 'servers', voters: 'voters', old: 'old voters', new: 'new voters' };
 const HALVES_ZH = { servers: '节点', voters: '投票成员', old: '旧配置成员', new: '新配置成员' };

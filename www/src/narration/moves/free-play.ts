@@ -1,0 +1,130 @@
+// What the Sandbox's free play adds to the sentences about a move. A playable figure does not download it.
+
+import { ROLE } from '../../engine/frame.js';
+import { isJoint, isMember } from '../../model/configurations.js';
+import type { FrameServer } from '../../model/index.js';
+import { isRuleOn } from '../../model/majority.js';
+import { hasSameVoters } from '../../model/membership.js';
+import { isWrite } from '../../model/milestones/index.js';
+import { isCandidate, type Tally } from '../../model/reach/connectivity.js';
+import { z } from '../phrases/chinese.js';
+import { capitalise, NOUNS, NOUNS_ZH } from '../phrases/counts.js';
+import { describeUnaware, unawareOfRemoval } from './membership.js';
+import { describeMajorityOverwrite } from './overwrites.js';
+import type { Request } from './requests.js';
+import { type Sentence, say } from './sentences.js';
+import type { FreePlay, Situation } from './situation.js';
+import { hasTakenEffect } from './writes.js';
+
+export { narrate } from './narrate.js';
+
+const isHalf = ({ have, total }: Tally): boolean => 2 * have === total;
+
+const en = {
+  wentTo: (server: string, term: number) => `It went to ${server}, the leader of term ${term}.`,
+  cannotCommit: (leader: string, tally: Tally) =>
+    `${leader} reaches only ${isHalf(tally) ? 'half' : 'a minority'} of the ${NOUNS[tally.of]}s, so it cannot commit the write.`,
+  neverCommitted: 'That entry was never committed.',
+  joinsAsLearner: (servers: string, count: number) =>
+    `${capitalise(servers, count)} ${count === 1 ? 'joins as a learner' : 'join as learners'}, without a vote.`,
+  jointBegun: 'Joint consensus has begun.',
+  commitsOwnRemoval: (leader: string) => `${leader} still leads, to commit its own removal.`,
+  sameMembers: 'The membership is unchanged.',
+  needsSnapshot: (servers: string, leader: string, count: number) =>
+    `${capitalise(servers, count)} ${count === 1 ? 'lacks' : 'lack'} some of those entries, so ${leader} can only send the snapshot.`,
+  stopRemoved: (count: number): string => `Crash ${count === 1 ? 'it' : 'them'} to stop that.`,
+};
+
+const zh: typeof en = {
+  wentTo: (server, term) => z`请求发给了任期 ${term} 的 Leader ${server}。`,
+  cannotCommit: (leader, tally) =>
+    z`${leader} 只能联系到${isHalf(tally) ? '半数' : '少数'}${NOUNS_ZH[tally.of]}，无法提交这次写入。`,
+  neverCommitted: '该条目从未提交。',
+  joinsAsLearner: (servers) => z`${servers} 以 Learner 身份加入，没有投票权。`,
+  jointBegun: '已进入联合共识。',
+  commitsOwnRemoval: (leader) => z`${leader} 暂时仍是 Leader，负责提交移除自己的配置。`,
+  sameMembers: '集群成员没有变化。',
+  needsSnapshot: (servers, leader) => z`${servers} 还缺少其中的条目，${leader} 只能改发快照。`,
+  stopRemoved: (count) => `让${count === 1 ? '它' : '它们'}宕机即可停止。`,
+};
+
+const stringsOf = (now: Situation): typeof en => ({ en, zh })[now.language];
+
+/** Pass it as `freePlay` with the names. */
+export const freePlay: FreePlay = {
+  describeRecipient,
+  describeOverwrite,
+  describeSnapshotNeed,
+  describeStage,
+  describeLostChange,
+  describeRemovedCandidates,
+};
+
+/** Says which of several leaders got a write, and whether that leader cannot commit it. */
+function describeRecipient(now: Situation, { call, server, answer }: Request): Sentence[] {
+  const { network } = now;
+  if (!isWrite(call) || !server || !network.leaders.includes(server)) return [];
+  const strings = stringsOf(now);
+  const frame = now.run.frame();
+  // A flapping link comes back by itself.
+  const isFlapping = network.voters.some(({ id }) => frame.link(server.id, id)?.flapping);
+  const isStuck = answer === 'waiting' && now.isSafe && !network.hasQuorum(server) && !hasTakenEffect(now, call);
+  return say(
+    'answer',
+    network.leaders.length > 1 && strings.wentTo(now.name(server), server.term),
+    isStuck && !isFlapping && strings.cannotCommit(now.name(server), network.reachOf(server)),
+  );
+}
+
+function describeOverwrite(now: Situation): Sentence[] {
+  const overwrite = describeMajorityOverwrite(now);
+  return overwrite ? [...say('request', overwrite), ...say('detail', now.isSafe && stringsOf(now).neverCommitted)] : [];
+}
+
+/** Names the members that the leader cannot reach, and that lack entries which it has just compacted. */
+function describeSnapshotNeed(now: Situation): string | undefined {
+  const { leader, members } = now.network;
+  if (!leader || !now.since('compacted').some(({ server }) => server === leader.id)) return undefined;
+  if (!now.actions.some((one) => one.type === 'snapshot' && one.server === leader.id)) return undefined;
+  const reached = now.network.reachedBy(leader);
+  const behind = members.filter((one) => !reached.includes(one) && one.lastIndex < leader.lastIncludedIndex);
+  if (behind.length === 0) return undefined;
+  return stringsOf(now).needsSnapshot(now.names(behind), now.name(leader), behind.length);
+}
+
+/** Says what the membership change in progress does at this moment. */
+function describeStage(now: Situation): string | undefined {
+  const { configuration, leader } = now.network;
+  const earlier = now.before.configuration;
+  const strings = stringsOf(now);
+  if (!leader) return undefined;
+  if (isJoint(configuration)) return isJoint(earlier) ? undefined : strings.jointBegun;
+  if (!isMember(configuration, leader.id)) return strings.commitsOwnRemoval(now.name(leader));
+  const joining = configuration.learners.filter((id) => !isMember(earlier, id));
+  return joining.length > 0 ? strings.joinsAsLearner(now.names(joining), joining.length) : undefined;
+}
+
+/** Says that a new leader lacks the membership change that the user has asked for. */
+function describeLostChange(now: Situation): string | undefined {
+  const { configuration, leader } = now.network;
+  const { before, move } = now;
+  const isAsked = !move.refused && move.actions.some(({ type }) => type === 'changeMembership');
+  const isSame =
+    hasSameVoters(configuration, before.configuration) &&
+    `${configuration.learners}` === `${before.configuration.learners}`;
+  return isAsked && isSame && leader && now.isNew(leader) ? stringsOf(now).sameMembers : undefined;
+}
+
+/** Mentions a removed server that still campaigns only after a move that concerns it, or while it can disrupt. */
+function describeRemovedCandidates(now: Situation): string[] {
+  // After a lost pre-vote it is a follower for a while, and the sentence must not come and go.
+  const hasCampaigned = ({ id, role }: FrameServer): boolean =>
+    role !== ROLE.leader && now.since('campaigned').some(({ server }) => server === id);
+  const unaware = unawareOfRemoval(now).filter((server) => isCandidate(server) || hasCampaigned(server));
+  const concerned = unaware.filter(
+    ({ id }) =>
+      isMember(now.before.configuration, id) || now.actions.some((one) => 'server' in one && one.server === id),
+  );
+  const told = now.network.leader && isRuleOn(now.run, 'voteStickiness') ? concerned : unaware;
+  return [...describeUnaware(now, told), ...(concerned.length > 0 ? [stringsOf(now).stopRemoved(told.length)] : [])];
+}

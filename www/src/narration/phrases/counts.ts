@@ -1,0 +1,43 @@
+// Counts of servers and of copies, and lists of servers.
+
+import type { Tally } from '../../model/reach/connectivity.js';
+
+/** A longer list of servers is replaced by their number. */
+const MAX_NAMES = 4;
+const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+export const NOUNS = { servers: 'server', voters: 'voter', old: 'old voter', new: 'new voter' };
+export const NOUNS_ZH = { servers: '节点', voters: '投票成员', old: '旧投票成员', new: '新投票成员' };
+
+export const spellOut = (number: number): string => NUMBERS[number] ?? String(number);
+export const list = (items: string[]): string => new Intl.ListFormat('en-GB').format(items);
+
+/** “3 of 5 servers”. */
+export const outOf = (have: number, { total, of }: Pick<Tally, 'total' | 'of'>): string =>
+  `${have} of ${total} ${NOUNS[of]}${total === 1 ? '' : 's'}`;
+
+/** “5 个节点”. */
+export const totalZh = ({ total, of }: Tally): string => `${total} 个${NOUNS_ZH[of]}`;
+
+/** `areAll` is true if these are all the servers on screen. */
+export const listServers = {
+  en: (names: string[], { areAll = false } = {}): string =>
+    names.length > MAX_NAMES ? `${areAll ? 'all ' : ''}${spellOut(names.length)} servers` : list(names),
+  zh: (names: string[], { areAll = false } = {}): string =>
+    names.length > MAX_NAMES ? `${areAll ? '全部 ' : ''}${names.length} 个节点` : names.join('、'),
+};
+
+/** Capitalises a count such as “five servers” for the start of a sentence. Server names stay as they are. */
+export const capitalise = (servers: string, count: number): string =>
+  count > MAX_NAMES ? servers.charAt(0).toUpperCase() + servers.slice(1) : servers;
+
+const isAlone = ({ total, of }: Tally): boolean => total === 1 && of === 'servers';
+
+export const copies = {
+  en: (tally: Tally): string =>
+    isAlone(tally)
+      ? 'The only server has the only copy.'
+      : `${outOf(tally.have, tally)} ${tally.have === 1 ? 'has' : 'have'} a copy.`,
+  zh: (tally: Tally): string =>
+    isAlone(tally) ? '只有一个节点，也就只有一份副本。' : `${totalZh(tally)}中有 ${tally.have} 个保存了副本。`,
+};
