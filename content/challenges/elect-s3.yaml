@@ -38,6 +38,6 @@ solution:
   - { type: timeout, server: 3 }
   - wait
 explanation:
-  en: S2 led first and brought the log of S3 up to date, so it could then give S3 its vote. It refuses any candidate whose log is behind its own, however high the term (§5.4.1). Entries flow only from a leader, so another server had to lead first.
+  en: S2 led first and brought the log of S3 up to date, so it could then give S3 its vote. It refuses any candidate whose log is less up to date, however high the term (§5.4.1). Entries flow only from a leader, so another server had to lead first.
   zh: S2 先当选并帮 S3 补齐了日志，之后才肯把票投给 S3。只要 Candidate 的日志比自己旧，任期再高，S2 也不会投票（§5.4.1）。日志只从 Leader 流向 Follower，所以必须先由别的节点当选。
   event: { kind: voteGranted, server: 2, data: { candidate: 3 } }

@@ -65,6 +65,6 @@ solution:
   - wait
   - { type: answer, option: 3 }
 explanation:
-  en: It is impossible, because the entry is on a majority, a winner needs a majority, and any two majorities share a server. That server keeps the entry across restarts, and refuses a candidate whose log is behind. This is Leader Completeness (§5.4.3).
-  zh: 这是不可能的，因为条目存在于多数派上，当选也需要多数派，而任意两个多数派必有交集。交集中的节点即使重启也不会丢掉条目，并且会拒绝日志落后的 Candidate。这就是 Leader 完备性（§5.4.3）。
+  en: It is impossible, because the entry is on a majority, a winner needs a majority, and any two majorities share a server. That server keeps the entry across restarts, and refuses a candidate whose log is less up to date. This is Leader Completeness (§5.4.3).
+  zh: 这是不可能的，因为条目存在于多数派上，当选也需要多数派，而任意两个多数派必有交集。交集中的节点即使重启也不会丢掉条目，并且会拒绝日志较旧的 Candidate。这就是 Leader 完备性（§5.4.3）。
   event: { kind: voteDenied, data: { candidate: 5, reason: { type: logBehind } } }

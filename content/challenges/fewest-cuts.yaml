@@ -49,9 +49,9 @@ best:
     - { type: wait, ms: 1000 }
     - { type: wait, ms: 1000 }
   reason:
-    en: A server may keep two links if its log is behind. The first five cuts let S2, S3 and S4 commit a no-op that S5 never gets. In the end only S5 has two links, and S3 refuses to vote for it (§5.4.1). Seven has not been proved to be the minimum.
-    zh: 日志落后的节点即使留着两条链路也无妨。先切五条，让 S2、S3、S4 提交一个 S5 收不到的 no-op。最后只有 S5 还有两条链路，而 S3 不会给它投票（§5.4.1）。七条是否已是最少，尚未得到证明。
+    en: A server may keep two links if its log is less up to date. The first five cuts let S2, S3 and S4 commit a no-op that S5 never gets. In the end only S5 has two links, and S3 refuses to vote for it (§5.4.1). Seven has not been proved to be the minimum.
+    zh: 日志较旧的节点即使留着两条链路也无妨。先切五条，让 S2、S3、S4 提交一个 S5 收不到的 no-op。最后只有 S5 还有两条链路，而 S3 不会给它投票（§5.4.1）。七条是否已是最少，尚未得到证明。
 explanation:
-  en: No server could reach two others that would vote for it, so nobody got three votes of five (§5.2). Among five servers, any three links include two that meet at one server. So equal logs take eight cuts, and fewer work only if that server's log is behind.
-  zh: 没有哪个节点能连上两个愿意给它投票的节点，谁也凑不齐五票中的三票（§5.2）。五个节点之间任取三条链路，必有两条连着同一个节点。所以日志一致时要切八条；想切得更少，就得让那个节点的日志落后。
+  en: No server could reach two others that would vote for it, so nobody got three votes of five (§5.2). Among five servers, any three links include two that meet at one server. So equal logs take eight cuts, and fewer work only if that server's log is less up to date.
+  zh: 没有哪个节点能连上两个愿意给它投票的节点，谁也凑不齐五票中的三票（§5.2）。五个节点之间任取三条链路，必有两条连着同一个节点。所以日志一致时要切八条；想切得更少，就得让那个节点的日志较旧。
   event: { kind: becomeFollower, server: 1, data: { reason: { type: noQuorum } } }

@@ -43,9 +43,9 @@ hints:
   - en: A new server joins as a learner first. Wait after each change, because only one can be in progress.
     zh: 新节点要先以 Learner 身份加入。同一时间只能进行一次变更，所以每次变更后都要等待。
   - en: Hand over the leadership before S1 is removed. Only a voter can take it.
-    zh: 移除 S1 之前先转移领导权，而且只有投票成员才能接任。
+    zh: 移除 S1 之前先移交领导权，而且只有投票成员才能接任。
   - en: Add the three learners, make all six voters, transfer the leadership to S4, and change the voters to S4, S5 and S6.
-    zh: 添加三个 Learner，让六个节点都成为投票成员，把领导权转移给 S4，最后把投票成员改为 S4、S5、S6。
+    zh: 添加三个 Learner，让六个节点都成为投票成员，把领导权移交给 S4，最后把投票成员改为 S4、S5、S6。
 solution:
   - { type: changeMembership, addLearner: 4 }
   - wait
@@ -62,5 +62,5 @@ solution:
   - wait
 explanation:
   en: The learners copied the log before they counted for a majority (dissertation §4.2.1). Joint consensus changed several voters at once while writes went on (§6). The transfer started an election at once, so nobody waited for a timeout (dissertation §3.10).
-  zh: Learner 先追上日志，之后才计入多数派（博士论文 §4.2.1）。联合共识一次更换多个投票成员，期间写入照常进行（§6）。领导权转移会立即触发选举，不必等待超时（博士论文 §3.10）。
+  zh: Learner 先追上日志，之后才计入多数派（博士论文 §4.2.1）。联合共识一次更换多个投票成员，期间写入照常进行（§6）。领导权移交会立即触发选举，不必等待超时（博士论文 §3.10）。
   event: { kind: becomeLeader }

@@ -36,8 +36,8 @@ goal:
       - en: A vote is persisted before it is sent
         zh: 投票先持久化，再发送
         reason: { en: No server voted twice in one term., zh: 没有节点在同一任期投过两次票。 }
-      - en: A voter refuses a candidate whose log is behind
-        zh: 不给日志落后的 Candidate 投票
+      - en: A voter refuses a candidate whose log is less up to date
+        zh: 不给日志较旧的 Candidate 投票
         reason: { en: "A server that missed a committed entry loses its election here, as it should.", zh: 在这个集群里，缺少已提交条目的节点照样会落选。 }
       - { en: A follower checks the entry before the new ones, zh: Follower 检查新条目之前的那个条目, correct: true }
       - en: A leader confirms its leadership before a read

@@ -56,7 +56,7 @@ runs:
         en: Client a reads x and gets clean. The committed write survived, and only entries that were never committed are gone.
         zh: 客户端 a 读到 x 等于 clean。已提交的写入完好无损，消失的只是从未提交的条目。
     takeaway:
-      en: A longer log is not a newer log. A cut-off leader can add any number of entries, but only in its old term, so it loses to every server that has an entry from a later term (§5.4.1).
+      en: A longer log need not be more up to date. A cut-off leader can add any number of entries, but only in its old term, so it loses to every server that has an entry from a later term (§5.4.1).
       zh: 日志较长不等于较新。被隔离的 Leader 可以追加任意多的条目，但它们都属于旧任期，比不过任何拥有更高任期条目的节点（§5.4.1）。
 
   main/off:

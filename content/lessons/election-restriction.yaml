@@ -25,7 +25,7 @@ runs:
           en: S3 has the higher term, and S2 has not voted in it. Does S2 vote for S3?
           zh: S3 的任期更高，S2 在这个任期也还没投过票。S2 会投给 S3 吗？
           options:
-            - { en: "No, S3's log is behind", zh: 不会，S3 的日志落后了, correct: true }
+            - { en: "No, S3's log is less up to date", zh: 不会，S3 的日志较旧, correct: true }
             - { en: "Yes, the higher term wins", zh: 会，任期高的优先 }
           reason:
             en: Any server can raise its term just by timing out. A vote also requires a log that is at least as *up to date* as the voter's.

@@ -35,7 +35,7 @@ runs:
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 8 }, { type: voted, server: 2, candidate: 1 }, { type: voted, server: 3, candidate: 1 }, { type: voted, server: 6, candidate: 1 }, { type: voted, server: 7, candidate: 1 }, { type: not, condition: { type: voted, server: 4, candidate: 1 } }, { type: not, condition: { type: voted, server: 5, candidate: 1 } }] }
         highlight: "votes vote:S1>S4"
         main: logs
-        en: S1 wins term 8 with the votes of (a), (b), (e) and (f). (c) and (d) refuse, because their logs are more up to date. A leader need not have the newest log of all.
+        en: S1 wins term 8 with the votes of (a), (b), (e) and (f). (c) and (d) refuse, because their logs are more up to date. A leader need not have the most up-to-date log.
         zh: S1 靠 (a)、(b)、(e)、(f) 的票赢得任期 8。(c) 和 (d) 的日志较新，所以拒绝了它。可见 Leader 的日志不必是全集群最新的。
       - at: { line: propose-8, afterMs: 4 }
         rule: appendCommand

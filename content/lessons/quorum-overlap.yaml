@@ -36,7 +36,7 @@ runs:
         claim: { type: all, conditions: [{ type: voted, server: 5, candidate: 4 }, { type: term, server: 3, term: 2 }, { type: not, condition: { type: voted, server: 3, candidate: 4 } }, { type: not, condition: { type: leader } }] }
         highlight: "votes S3 S3#2 vote:S4>S3"
         main: logs
-        en: S4 gets its own vote and S5's, one short. S3 refuses, because a server never votes for a candidate whose log is behind its own.
+        en: S4 gets its own vote and S5's, one short. S3 refuses, because a server never votes for a candidate whose log is less up to date.
         zh: S4 只得到自己和 S5 的两票，还差一票。S3 拒绝了它：节点不会投票给日志比自己旧的 Candidate。
       - at: { when: { type: leader, server: 3 } }
         rule: winElection

@@ -30,7 +30,7 @@ runs:
         claim: { type: all, conditions: [{ type: term, server: 2, term: 2 }, { type: voted, server: 2 }, { type: not, condition: { type: leader } }] }
         highlight: "S2#2 S3#1 vote:S3>S2"
         main: logs
-        en: S2 refuses, because S3's log is behind its own. In Paxos, S2 would send x = 1 with its vote, and S3 would add it to its log before leading.
+        en: S2 refuses, because S3's log is less up to date. In Paxos, S2 would send x = 1 with its vote, and S3 would add it to its log before leading.
         zh: S3 的日志比 S2 的旧，S2 拒绝投票。在 Paxos 中，S2 会随选票附上 x = 1，S3 先补齐日志，再成为 Leader。
       - at: { line: s2-leads }
         rule: noOp

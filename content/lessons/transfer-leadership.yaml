@@ -1,9 +1,9 @@
-keywords: [leadership transfer, transfer leader, TimeoutNow, handover, rolling restart, graceful shutdown, Leader 转移, 领导权转移, 切主, 滚动重启]
+keywords: [leadership transfer, transfer leader, TimeoutNow, handover, rolling restart, graceful shutdown, Leader 转移, 领导权转移, 领导权移交, 切主, 滚动重启]
 
 runs:
   main:
     versus: crash
-    label: { en: Transfer first, zh: 先转移 }
+    label: { en: Transfer first, zh: 先移交 }
     view: metrics
     compare: { steps: [4, 3], facts: [{ of: leaders }] }
     steps:
@@ -18,7 +18,7 @@ runs:
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: behind, server: 2, atLeast: 1 }] }
         highlight: "S2 chart:throughput"
         en: S1 is told to hand over to S2. It stops accepting writes and first lets S2 catch up, so that no voter can find S2's log out of date.
-        zh: S1 收到指令，要把 Leader 转移给 S2。它先停止接受写入，让 S2 追上日志，这样就不会有节点嫌 S2 的日志旧。
+        zh: S1 收到指令，要把领导权移交给 S2。它先停止接受写入，让 S2 追上日志，这样就不会有节点嫌 S2 的日志旧。
       - at: { when: { type: message, kind: TimeoutNow, from: 1, to: 2 }, afterMs: 4 }
         predict:
           en: S2 has every entry. How does it become leader?
@@ -28,7 +28,7 @@ runs:
             - { en: It wins an election in a new term, zh: 在新任期里赢得选举, correct: true }
           reason:
             en: A term has at most one leader. A transfer only makes an ordinary election start early, so it needs no new safety argument.
-            zh: 一个任期至多一个 Leader。转移只是让一次普通的选举提前开始，所以不需要新的安全性论证。
+            zh: 一个任期至多一个 Leader。移交只是让一次普通的选举提前开始，所以不需要新的安全性论证。
         rule: transfer
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: behind, server: 2, atLeast: 0, atMost: 0 }] }
         highlight: "TimeoutNow chart:throughput"
@@ -39,12 +39,12 @@ runs:
         claim: { type: role, server: 1, role: follower }
         highlight: "S2 chart:throughput"
         en: S2 wins term 2, 40 ms after the transfer began. S1 saw the higher term and stepped down. It can now be stopped like any follower.
-        zh: 转移开始 40 ms 后，S2 赢得任期 2。S1 看到更高的任期已经退位，现在可以像普通 Follower 一样停机了。
+        zh: 移交开始 40 ms 后，S2 赢得任期 2。S1 看到更高的任期已经退位，现在可以像普通 Follower 一样停机了。
       - at: { afterMs: 150 }
         claim: { type: all, conditions: [{ type: leader, server: 2, term: 2 }, { type: operations, outcome: fail, atLeast: 8, atMost: 8 }, { type: operations, outcome: unknown, atLeast: 0, atMost: 0 }] }
         highlight: "chart:throughput"
         en: Writes are flowing again. Five were refused during the handover, and those can safely be retried. No client was left unsure whether its write took effect.
-        zh: 写入恢复了。转移期间有五次写入被拒绝，它们都可以放心重试。没有哪个客户端搞不清自己的写入是否生效。
+        zh: 写入恢复了。移交期间有五次写入被拒绝，它们都可以放心重试。没有哪个客户端搞不清自己的写入是否生效。
     takeaway:
       en: The leader stops taking writes, brings its successor up to date and sends it TimeoutNow. The gap is a few message delays instead of an election timeout (dissertation §3.10).
       zh: Leader 先停止接受写入，让继任者追上日志，再发送 TimeoutNow。服务的间断只有几次消息延迟，而不是一整个选举超时（博士论文 §3.10）。
@@ -74,7 +74,7 @@ runs:
         claim: { type: all, conditions: [{ type: leader, server: 2, term: 2 }, { type: operations, outcome: fail, atLeast: 45, atMost: 45 }, { type: operations, outcome: unknown, atLeast: 2, atMost: 2 }] }
         highlight: "chart:throughput"
         en: Writes are flowing again. The outage cost 42 refused writes and two with an unknown outcome, compared with five refusals for a transfer.
-        zh: 写入恢复了。这次中断导致 42 次写入被拒绝，另有两次结果未知；而先转移只有五次被拒绝。
+        zh: 写入恢复了。这次中断导致 42 次写入被拒绝，另有两次结果未知；而先移交只有五次被拒绝。
     takeaway:
       en: Stopping a leader is safe, but the cluster is unavailable for about an election timeout (§9.3). For planned maintenance, transfer leadership first (dissertation §3.10).
-      zh: 直接停掉 Leader 是安全的，但集群会有大约一个选举超时的时间不可用（§9.3）。计划内的维护应当先转移 Leader（博士论文 §3.10）。
+      zh: 直接停掉 Leader 是安全的，但集群会有大约一个选举超时的时间不可用（§9.3）。计划内的维护应当先移交领导权（博士论文 §3.10）。

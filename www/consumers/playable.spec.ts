@@ -89,7 +89,7 @@ test('on a phone, a reader adds a server to a baked cluster, removes the leader 
     Object.assign(node, { heard: moves });
   });
   const presses: [name: string, caption: RegExp][] = [
-    ['Add S6', /^You pressed “Add S6”\. S6 has a vote now\. A write now needs 4 of 6 servers\.$/],
+    ['Add S6', /^You pressed “Add S6”\. S6 has a vote now\. A write now needs 4 of 6 voters\.$/],
     ['Remove <leader>', /S1 is removed\. S\d is the new leader\. A write now needs 3 of 5 voters\.$/],
     ['Write', /^Write x = 2: confirmed\. 5 of 5 voters have a copy\.$/],
     ['Reset', /S1 leads\. Can you stop the cluster\?$/],

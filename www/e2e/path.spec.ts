@@ -144,7 +144,7 @@ test('taps on links stop the cluster with eight cuts, and seven is the best know
   await tap(barButton(page, 'Let it play'));
   await expect.poll(async () => [await score(page, 'own'), await score(page, 'best')]).toEqual(['8', '7']);
   await tap(page.locator('.best-answer summary'));
-  await expect.poll(() => page.locator('.best-answer').innerText()).toContain('if its log is behind');
+  await expect.poll(() => page.locator('.best-answer').innerText()).toContain('if its log is less up to date');
 });
 
 test('Hint is beside Undo, and a hint is on the screen with the cluster', async () => {

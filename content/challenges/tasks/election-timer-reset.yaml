@@ -3,8 +3,8 @@ id: task-election-timer-reset
 title: { en: Try to hold back a timer, zh: 试着拖住计时器 }
 lessons: [election-timer-reset]
 brief:
-  en: S2 has just refused S3, whose log is behind. The timers run by themselves. Time out S3 again, so that S2 gets another request, and see whether that delays S2.
-  zh: S3 的日志落后，S2 刚刚拒绝了它。各节点的计时器都在走。再触发一次 S3 超时，让 S2 再收到一个请求，看看能否拖住 S2。
+  en: S2 has just refused S3, whose log is less up to date. The timers run by themselves. Time out S3 again, so that S2 gets another request, and see whether that delays S2.
+  zh: S3 的日志较旧，S2 刚刚拒绝了它。各节点的计时器都在走。再触发一次 S3 超时，让 S2 再收到一个请求，看看能否拖住 S2。
 start: { lesson: election-timer-reset, step: 3 }
 highlight: timeouts
 allow:

@@ -50,7 +50,7 @@ goal:
       - en: Only S5
         zh: 只有 S5
         reason:
-          en: A winner need not have the newest log of all. It needs four votes.
+          en: A winner need not have the most up-to-date log. It needs four votes.
           zh: 当选不需要日志最新，只需要四票。
       - en: S4 and S5
         zh: S4 和 S5
@@ -96,6 +96,6 @@ solution:
   - { type: timeout, server: 1 }
   - wait
 explanation:
-  en: S1, S4 and S5 have newer logs than S2 and refuse it, so S2 needs all of S3, S6 and S7. A majority is four of seven, however many are down. S1 can spare one of those three, because S2 votes for it too. S4 and S5 can spare more (§5.4.1, Figure 7).
+  en: S1, S4 and S5 have more up-to-date logs than S2 and refuse it, so S2 needs all of S3, S6 and S7. A majority is four of seven, however many are down. S1 can spare one of those three, because S2 votes for it too. S4 and S5 can spare more (§5.4.1, Figure 7).
   zh: S1、S4、S5 的日志比 S2 新，都会拒绝它，所以 S3、S6、S7 的票一张也不能少。无论多少节点宕机，多数派都是七个中的四个。S1 还能得到 S2 的票，少一张也够；S4 和 S5 的余地更大（§5.4.1，图 7）。
   event: { kind: voteDenied, data: { candidate: 2, reason: { type: logBehind } } }

@@ -24,8 +24,8 @@ goal:
   - en: How does S2 answer that request?
     zh: S2 如何响应这个请求？
     answer:
-      - en: "It refuses: S3's log is behind"
-        zh: 拒绝，因为 S3 的日志落后
+      - en: "It refuses: S3's log is less up to date"
+        zh: 拒绝，因为 S3 的日志较旧
         reason:
           en: Both logs are empty.
           zh: 两者的日志都是空的。

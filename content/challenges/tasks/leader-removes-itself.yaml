@@ -71,6 +71,6 @@ solution:
   - { type: timeout, server: 2 }
   - wait
 explanation:
-  en: S3 could not win, because its log was behind S2's (§5.4.1). S2 won by the new configuration, although it was not yet committed. Committing its no-op then committed the configuration too, so S1 was removed after all (§6).
+  en: S3 could not win, because its log was less up to date than S2's (§5.4.1). S2 won by the new configuration, although it was not yet committed. Committing its no-op then committed the configuration too, so S1 was removed after all (§6).
   zh: S3 的日志比 S2 旧，无法当选（§5.4.1）。S2 依据尚未提交的新配置当选，随后提交 no-op，配置条目也随之提交，S1 最终还是被移除了（§6）。
   event: { kind: voteDenied, server: 2, data: { candidate: 3 } }

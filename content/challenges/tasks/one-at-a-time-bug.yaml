@@ -33,7 +33,7 @@ goal:
         reason:
           en: Voters compare the terms of the last log entries. S1's last entry stays in term 1.
           zh: 投票者比较的是最后一个日志条目的任期，S1 的始终是 1。
-      - en: No, three voters have newer logs
+      - en: No, three voters have more up-to-date logs
         zh: 不能，有 3 个投票成员的日志比它新
         correct: true
       - en: Yes, S1 and S5 are enough

@@ -22,8 +22,8 @@ goal:
   - en: Two followers still cannot reach S1. Why do they start no election?
     zh: 还有两个 Follower 的消息到不了 S1，它们为什么不发起选举？
     answer:
-      - en: Their logs are behind
-        zh: 它们的日志落后了
+      - en: Their logs are less up to date
+        zh: 它们的日志较旧
         reason:
           en: The direction from S1 works, so they store every entry.
           zh: 从 S1 出发的方向是通的，它们收到了所有条目。

@@ -1,10 +1,10 @@
 version: 1
 id: task-transfer-leadership
-title: { en: Hand over to a crashed server, zh: 把 Leader 转移给宕机的节点 }
+title: { en: Hand over to a crashed server, zh: 把领导权移交给宕机的节点 }
 lessons: [transfer-leadership]
 brief:
   en: S1 is the leader, and the election timeout is 300 to 600 ms. Start a transfer to a server that is down, and see what happens to writes.
-  zh: S1 是 Leader，选举超时为 300 到 600 ms。把 Leader 转移给一个已宕机的节点，看看写入会怎样。
+  zh: S1 是 Leader，选举超时为 300 到 600 ms。把领导权移交给一个已宕机的节点，看看写入会怎样。
 start:
   scenario:
     cluster:
@@ -33,10 +33,10 @@ goal:
     en: Get S1 to complete a write again.
     zh: 让 S1 重新完成一次写入。
   - en: What ended the transfer?
-    zh: 这次转移是怎么结束的？
+    zh: 这次移交是怎么结束的？
     answer:
       - en: S3 declined it
-        zh: S3 拒绝了转移
+        zh: S3 拒绝了移交
         reason: { en: S3 is down and sends nothing., zh: S3 已宕机，不会发出任何消息。 }
       - en: S1 was elected again in a new term
         zh: S1 在新任期再次当选
@@ -48,17 +48,17 @@ goal:
         correct: true
   - reach: { type: leader, server: 2 }
     en: Hand over to a server that can take over.
-    zh: 把 Leader 转移给能接手的节点。
+    zh: 把领导权移交给能接手的节点。
 deadEnds:
   - when: { type: not, condition: { type: leader, server: 1 } }
     during: [1, 2]
     en: The transfer has worked, and S1 is no longer leader. Undo, crash S3, and then transfer to S3.
-    zh: 转移成功，S1 已不是 Leader。请撤销，先让 S3 宕机，再转移给它。
+    zh: 移交成功，S1 已不是 Leader。请撤销，先让 S3 宕机，再移交给它。
 hints:
   - en: A leader refuses writes while a transfer is under way.
-    zh: 转移进行期间，Leader 会拒绝写入。
+    zh: 移交进行期间，Leader 会拒绝写入。
   - en: Crash S3, transfer to it, and write at once. Wait a second, and write again.
-    zh: 让 S3 宕机，转移给它，并立即写入。等一秒后再写一次。
+    zh: 让 S3 宕机，移交给它，并立即写入。等一秒后再写一次。
 solution:
   - { type: crash, server: 3 }
   - { type: transferLeadership, server: 1, target: 3 }
@@ -71,5 +71,5 @@ solution:
   - wait
 explanation:
   en: A leader refuses writes during a transfer, so that its successor can catch up. It cannot tell a crashed successor from a slow one. So it aborts the transfer after one election timeout, here 300 ms, and accepts writes again (dissertation §3.10).
-  zh: 转移期间 Leader 拒绝写入，好让接任者追上日志。它分不清对方是宕机还是太慢，所以等满一个选举超时（这里是 300 ms）就中止转移，恢复写入（博士论文 §3.10）。
+  zh: 移交期间 Leader 拒绝写入，好让接任者追上日志。它分不清对方是宕机还是太慢，所以等满一个选举超时（这里是 300 ms）就中止移交，恢复写入（博士论文 §3.10）。
   event: { kind: transferAborted, server: 1, data: { target: 3 } }

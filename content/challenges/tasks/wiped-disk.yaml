@@ -52,6 +52,6 @@ solution:
   - { type: changeMembership, addLearner: 4 }
   - wait
 explanation:
-  en: S3 needs S1's vote, and S1 refuses a candidate whose log is behind its own (§5.4.1). So the next leader has x = 1, and copies it to S4. Under S2's old id, the empty server could have elected S3 and lost the write.
+  en: S3 needs S1's vote, and S1 refuses a candidate whose log is less up to date (§5.4.1). So the next leader has x = 1, and copies it to S4. Under S2's old id, the empty server could have elected S3 and lost the write.
   zh: S3 需要 S1 的票，而 S1 不会投给日志比自己旧的 Candidate（§5.4.1）。所以下一任 Leader 一定有 x = 1，并会把它复制给 S4。如果空节点沿用 S2 的 ID，它就可能把 S3 选上去，导致写入丢失。
   event: { kind: voteDenied, server: 1, data: { candidate: 3 } }

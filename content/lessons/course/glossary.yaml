@@ -523,8 +523,8 @@
     also: [TimeoutNow]
     text: A planned change of leader. The leader brings a follower up to date, then tells it to start an election at once.
   zh:
-    term: Leader 转移
-    also: [TimeoutNow, 领导权转移]
+    term: 领导权移交
+    also: [TimeoutNow, Leader 转移, 领导权转移]
     text: 有计划地更换 Leader：先让目标节点追上日志，再通知它立即发起选举。
 
 - id: byzantine

@@ -45,8 +45,8 @@ function idleServers({ calls, timing }: Cluster, eligible: Server[], hopeless: C
     ? [`${isOne ? 'its election timer has' : 'their election timers have'} not fired`, '的选举定时器一直没有触发']
     : [`${isOne ? 'it has' : 'they have'} started no election`, '没有发起过选举'];
   const text: Pair = [
-    `Only ${names.join(' or ')} could win, because the other logs are behind, but ${idle[0]} since ${since}. All ${hopeless.length} elections since then had a candidate that cannot win.`,
-    `其他节点的日志落后，只有 ${names.join('、')} 能够当选，但从 ${since} 起，${isOne ? '它' : '它们'}${idle[1]}。此后的 ${hopeless.length} 次选举都由无法当选的节点发起。`,
+    `Only ${names.join(' or ')} could win, because the other logs are less up to date, but ${idle[0]} since ${since}. All ${hopeless.length} elections since then had a candidate that cannot win.`,
+    `其他节点的日志较旧，只有 ${names.join('、')} 能够当选，但从 ${since} 起，${isOne ? '它' : '它们'}${idle[1]}。此后的 ${hopeless.length} 次选举都由无法当选的节点发起。`,
   ];
   const restart = isPostponed ? own.findLast(setsElectionTimer) : undefined;
   if (!restart?.packet || !refusesVote(restart))

@@ -58,7 +58,7 @@ test.each([
   ['servers 5', 'read', /^Read x: 1\. S1 first checked that it still leads, and then answered\.$/],
   ['rule read-index off', 'read', /^Read x: 1\. S1 answered from its copy\.$/],
   ['servers 5', '1 2 3 4', /Only 1 of 5 servers is up, .* Restart two more\.$/],
-  ['servers 5', 'snapshot', / All five servers replaced/],
+  ['servers 5', 'snapshot', / All five servers replace /],
   ['rule majority off', '3 4 5 write 1 2 3 4', /S\d is the new leader, but lacks a confirmed write: x = 2\.$/],
   ['rule read-index off', 'partition write read', /S1 answered 1, which is stale\. S\d answered 3\.$/],
   ['rule majority off', 'partition write heal', /A confirmed write is lost: x = 2\. S1 steps down\.$/],

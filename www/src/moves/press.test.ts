@@ -36,10 +36,10 @@ const FIVE = 'servers 5 / timeouts 150ms 300ms / elect S1';
 const PARTIAL = 'cut S4 S1; cut S4 S3; cut S4 S5; cut S5 S3; cut S5 S2';
 
 test.each<[string, string[], RegExp]>([
-  [THREE, ['add S4'], /^S4 has a vote now\. A write now needs 3 of 4 servers\.$/],
+  [THREE, ['add S4'], /^S4 has a vote now\. A write now needs 3 of 4 voters\.$/],
   [THREE, ['add S4 as learner'], /^S4 gets a copy of the log, and has no vote yet\.$/],
   [THREE, ['add S4 as learner', 'write x = 1'], /^Write x = 1: confirmed\. 3 of 3 voters have a copy\.$/],
-  [THREE, ['add S4', 'add S4'], /^Nothing changed\. S1 still leads, and reaches 4 of 4 servers\.$/],
+  [THREE, ['add S4', 'add S4'], /^Nothing changed\. S1 still leads, and reaches 4 of 4 voters\.$/],
   [THREE, ['remove leader'], /^S1 is removed\. S\d is the new leader\. A write now needs 2 of 2 voters\.$/],
   [THREE, ['demote S3'], /^S3 keeps the log, without a vote\. A write now needs 2 of 2 voters\.$/],
   [
@@ -251,7 +251,9 @@ function expectTrue(cluster: Cluster, caption: string): void {
       .map(({ configuration }) => (noun.startsWith('old') ? configuration.votersOutgoing : configuration.voters))
       .filter(
         ({ length }) =>
-          length === Number(total) && (/old|new/.test(noun) || noun.startsWith('server') === (length === drawn)),
+          length === Number(total) &&
+          (/old|new/.test(noun) ||
+            noun.startsWith('server') === (length === drawn && length === cluster.experiment.cluster.servers)),
       );
   const leaders = servers.filter(({ id, role }) => role === 'leader' && isUp(id));
   const hasQuorum = (id: string) =>

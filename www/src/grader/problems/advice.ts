@@ -153,8 +153,8 @@ export const ADVICE = {
   },
   runForLeader: {
     hint: [
-      'The others are right to refuse a candidate whose log is behind. Check what keeps a server that could win from starting an election.',
-      '拒绝日志落后的 Candidate 是正确的。请检查是什么使能够当选的节点没有发起选举。',
+      'The others are right to refuse a candidate whose log is less up to date. Check what keeps a server that could win from starting an election.',
+      '拒绝日志较旧的 Candidate 是正确的。请检查是什么使能够当选的节点没有发起选举。',
     ],
     rules: ['electionTimeout'],
     lesson: 'election-restriction',

@@ -9,7 +9,7 @@ const KINDS: Record<EventKindName, string> = {
   electionTimeout: 'election timer expires',
   electionTimeoutDrawn: 'election timeout is chosen',
   voteGranted: 'vote is granted',
-  voteDenied: 'vote is denied',
+  voteDenied: 'vote is refused',
   voteCounted: 'vote is counted',
   transferStarted: 'leadership transfer starts',
   transferRequested: 'transfer target is told to start an election',

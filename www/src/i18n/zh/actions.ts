@@ -73,7 +73,7 @@ const SENTENCES: ActionSentences = {
   snapshot: ({ server }) => `让 S${server} 生成快照`,
   changeMembership: (change) => `${membership(change)}${at(change.server)}`,
   transferLeadership: ({ server, target }) =>
-    `把 Leader ${server === undefined ? '' : `从 S${server} `}转移给 S${target}`,
+    `把领导权${server === undefined ? '' : `从 S${server} `}移交给 S${target}`,
   setClockRate: ({ server, permille }) => `把 S${server} 的时钟速率设为 ${percent(permille)}`,
   jumpClock: ({ server, ms }) =>
     ms < 0 ? `把 S${server} 的时钟回拨 ${-ms} ms，其间定时器停止计时` : `把 S${server} 的时钟拨快 ${ms} ms`,

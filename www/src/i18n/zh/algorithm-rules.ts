@@ -58,7 +58,7 @@ export const ruleSentences: Record<RuleId, string> = {
   nonVoter: '没有投票权的节点不发起选举，超时后只重新计时。',
   catchUp: '新节点追上日志之后，才能获得投票权。',
   leaveCluster: '失去投票权的节点退位。',
-  transfer: '转移领导权：先补齐目标节点的日志，再发送 TimeoutNow。',
+  transfer: '移交领导权：先补齐目标节点的日志，再发送 TimeoutNow。',
   timeoutNow: '收到 TimeoutNow，立即发起选举。',
   readOwnTerm: '处理读请求之前，Leader 必须提交过本任期的条目。',
   readIndex: '响应读请求之前，向多数派确认自己仍是 Leader。',

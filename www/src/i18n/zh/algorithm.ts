@@ -81,7 +81,7 @@ const values: ValueWords = {
   catchUp: ({ learner, rounds }) => `S${learner} 用了 ${rounds} 轮`,
   leaveCluster: ({ term }) => `任期 ${term}`,
   transfer: ({ target, phase }) =>
-    `转移给 S${target}：${{ started: '已开始', requested: '已发送 TimeoutNow', aborted: '已中止' }[phase]}`,
+    `移交给 S${target}：${{ started: '已开始', requested: '已发送 TimeoutNow', aborted: '已中止' }[phase]}`,
   timeoutNow: ({ leader }) => `来自 S${leader}`,
   readOwnTerm: ({ term }, outcome) => `任期 ${term}${outcome === 'failed' ? ' 还没有提交任何条目' : ''}`,
   readIndex: ({ readIndex, reads }) => `readIndex = ${readIndex}，共 ${reads} 个读请求`,

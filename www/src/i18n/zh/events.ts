@@ -53,7 +53,7 @@ export const chineseBlock = {
   read: (server: number, block: ReadBlock): string => waiting(`S${server}`, block),
   transfer: (server: number, block: TransferBlock): string =>
     block.type === 'logBehind'
-      ? `S${server} 等 S${block.target} 追平日志后转移 Leader（matchIndex 为 ${block.matchIndex}，日志到 ${block.lastIndex}）；还剩 ${block.ticks} ms`
+      ? `S${server} 等 S${block.target} 追平日志后移交领导权（matchIndex 为 ${block.matchIndex}，日志到 ${block.lastIndex}）；还剩 ${block.ticks} ms`
       : `S${server} 已发送 TimeoutNow，等待 S${block.target} 发起选举；还剩 ${block.ticks} ms`,
 };
 
@@ -96,9 +96,9 @@ const SENTENCES: { [K in EventKind]: Say<K> } = {
     `${who} 安装 Leader 的快照（到索引 ${index}），${keptSuffix ? '保留其后的日志' : '丢弃原有日志'}`,
   configurationChanged: ({ index, joint }, who) => `${who} 切换到索引 ${index} 处的${joint ? '联合' : ''}配置`,
   caughtUp: ({ learner, rounds }, who) => `${who} 确认 Learner S${learner} 经过 ${rounds} 轮复制已追上日志`,
-  transferStarted: ({ target }, who) => `${who} 开始把 Leader 转移给 S${target}，暂停接受命令`,
+  transferStarted: ({ target }, who) => `${who} 开始把领导权移交给 S${target}，暂停接受命令`,
   transferRequested: ({ target }, who) => `${who} 向日志已追平的 S${target} 发送 TimeoutNow`,
-  transferAborted: ({ target }, who) => `${who} 放弃把 Leader 转移给 S${target}，恢复接受命令`,
+  transferAborted: ({ target }, who) => `${who} 放弃把领导权移交给 S${target}，恢复接受命令`,
   readWaiting: ({ reason }, who) => waiting(who, reason),
   readsConfirmed: ({ readIndex, reads }, who) => `${who} 应用条目 ${readIndex} 后即可响应 ${reads} 个读请求`,
   messageIgnored: ({ from, kind, reason }, who) => `${who} 忽略 ${kind}（来自 S${from}）：${IGNORED[reason]}`,

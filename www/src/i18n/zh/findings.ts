@@ -57,7 +57,7 @@ export function findingInChinese(found: Finding): string {
     case 'unknownCommit':
       return `条目 ${found.index} 已经提交，但 S${found.leader} 还不知道。${awaited(found)}`;
     case 'transferring':
-      return `S${found.leader} 正把 Leader 转移给 S${found.target}，暂不接受命令。已确认 S${found.target} 复制到索引 ${found.match}，日志到 ${found.last}。`;
+      return `S${found.leader} 正把领导权移交给 S${found.target}，暂不接受命令。已确认 S${found.target} 复制到索引 ${found.match}，日志到 ${found.last}。`;
     case 'readWaits':
       return `${chineseBlock.read(found.server, found.block)}。`;
     case 'clientsWait':

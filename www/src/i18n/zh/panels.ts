@@ -96,7 +96,7 @@ export const panelWords: PanelWords = {
     nothing: '请选择一个节点或一条链路。',
     names: {
       snapshot: '生成快照',
-      transfer: '转移 Leader 到此节点',
+      transfer: '移交领导权到此节点',
       addLearner: '添加为 Learner',
       addVoter: '提升为投票成员',
       demote: '降级为 Learner',

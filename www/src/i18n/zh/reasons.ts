@@ -106,7 +106,7 @@ export const REASONS: Templates = {
   hasNoSessions: '复制方案 {design} 没有客户端会话',
   hasNoLog: '复制方案 {design} 没有日志',
   hasFixedMembers: '复制方案 {design} 不支持成员变更',
-  hasNoTransfer: '复制方案 {design} 不支持 Leader 转移，请用 timeout 提升备份节点',
+  hasNoTransfer: '复制方案 {design} 不支持领导权移交，请用 timeout 提升备份节点',
   hasExactClocks: '复制方案 {design} 不模拟时钟故障',
   hasInstantStorage: '复制方案 {design} 不模拟磁盘和状态机延迟',
   hasNoMetric: '复制方案 {design} 没有这项指标',

@@ -21,7 +21,7 @@ const FAULTS: readonly string[] = ['crash', 'partition', 'pause', 'cut'];
  */
 export function describeState(now: Situation, move: string, details: readonly string[] = []): News {
   const obstacle = findObstacle(now);
-  const membership = describeMembership(now, obstacle !== undefined);
+  const membership = describeMembership(now, { isBlocked: obstacle !== undefined });
   const news = [
     ...describeStepDown(now),
     ...(now.freePlay?.describeOverwrite(now) ?? []),

@@ -78,7 +78,7 @@ function describeRecipient(now: Situation, { call, server, answer }: Request): S
 
 function describeOverwrite(now: Situation): Sentence[] {
   const overwrite = describeMajorityOverwrite(now);
-  return overwrite ? [...say('request', overwrite), ...say('detail', now.isSafe && stringsOf(now).neverCommitted)] : [];
+  return overwrite ? say('request', overwrite, now.isSafe && stringsOf(now).neverCommitted) : [];
 }
 
 /** Names the members that the leader cannot reach, and that lack entries which it has just compacted. */

@@ -13,7 +13,7 @@ import type { Situation } from './situation.js';
  * If `isBlocked`, only a change in progress is described, because the caption already says which voters
  * are missing.
  */
-export function describeMembership(now: Situation, isBlocked = false): Sentence[] {
+export function describeMembership(now: Situation, { isBlocked = false } = {}): Sentence[] {
   const { network, words, before } = now;
   const { configuration, membership } = network;
   if (isBlocked) return say('membership', describePendingChange(now));

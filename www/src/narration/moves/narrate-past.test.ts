@@ -153,7 +153,7 @@ test.each<[string, Line[], string | RegExp, string | RegExp]>([
     'a candidate with an old log',
     [rule('voteStickiness', false), ...on('crash', 4), WRITE, 100, ...on('restart', 4), ...on('timeout', 4), 900],
     'S4 lost its election: S1, S2, S3 and S5 had more up-to-date logs.',
-    'S4 落选：它的日志比 S1、S2、S3、S5 的旧。',
+    'S4 落选：S1、S2、S3、S5 的日志较新。',
   ],
   [
     'a split vote',
@@ -171,9 +171,9 @@ test.each<[string, Line[], string | RegExp, string | RegExp]>([
     'an aborted transfer',
     [...on('crash', 3), { type: 'transferLeadership', target: 3 }, 900],
     'S2 aborted the handover',
-    '交接已中止',
+    '领导权移交已中止',
   ],
-  ['a compaction', [WRITE, 200, ...on('snapshot', 2), 100], 'S2 replaced the applied part', 'S2 用快照替换了'],
+  ['a compaction', [WRITE, 200, ...on('snapshot', 2), 100], 'S2 replaces the applied part', 'S2 用快照替换了'],
   [
     'a learner that is down',
     [ADD_LEARNER, 300, ...on('crash', 6), 900, { type: 'changeMembership', addVoter: 6 }],

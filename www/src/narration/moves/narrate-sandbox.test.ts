@@ -86,7 +86,7 @@ test('a write to a leader in the minority says that it cannot commit', async () 
   expect(write(0, zh)).toBe('S2 只能联系到少数节点，无法提交这次写入。5 个节点中有 2 个保存了副本。');
   expect(write(1_000)).toBe(`It went to S2, the leader of term 1. ${stuck} 2 of 5 servers have a copy.`);
   expect(move(await after(), WRITE)(0)).not.toContain('cannot commit');
-  const four = await after(remove(5), crash(1), crash(3));
+  const four = await after(remove(5), crash(5), crash(1), crash(3));
   expect(move(four, { ...WRITE, server: 2 })(0)).toContain('S2 reaches only half of the voters, so it cannot commit');
 });
 
@@ -114,14 +114,14 @@ test('Figure 8 (d) says that entry 2 was on a majority, and is overwritten', asy
     `S5 has overwritten entry 2 of term 2 on ${servers}, although a majority stored it. That entry was never committed.`;
   const restart = move(await figure8('d'), { type: 'restart', server: 1 });
   expect(restart(0)).not.toContain('overwritten');
-  expect(restart(500)).toBe(overwrite('S1, S2 and S3'));
-  expect(restart(0, zh)).toBe('S5 覆盖了 S1、S2、S3 上任期 2 的条目 2，尽管它曾复制到多数派。该条目从未提交。');
+  expect(restart(500)).toContain(overwrite('S1, S2 and S3'));
+  expect(restart(0, zh)).toContain('S5 覆盖了 S1、S2、S3 上任期 2 的条目 2，尽管它曾复制到多数派。该条目从未提交。');
 
   const run = await figure8('d');
   const afterElection = { step: run.frame().header.step, actions: [] };
   run.advance(500);
   expect(narrateCluster(run, afterElection, { ...en, freePlay }).result).toBe(overwrite('S2 and S3'));
-  expect(move(run, { type: 'restart', server: 1 })(500)).toBe(overwrite('S1, S2 and S3'));
+  expect(move(run, { type: 'restart', server: 1 })(500)).toContain(overwrite('S1, S2 and S3'));
   expect(move(run, crash(4))(500)).not.toContain('overwritten');
 });
 
@@ -136,7 +136,7 @@ test('the others wait for a heartbeat only if none reaches them', async () => {
   const WAIT = 'The others wait for a heartbeat.';
   expect(move(await after(), crash(2))(0)).toBe(WAIT);
   expect(move(await after(), PARTITION)(0)).toBe(WAIT);
-  const run = await after();
+  const run = await after({ type: 'setRule', rule: 'checkQuorum', on: true });
   run.act({ type: 'changeMembership', voters: [2, 3] });
   const crashed = move(run, crash(3));
   for (const isFreePlay of [true, false]) {

@@ -253,7 +253,7 @@ const REFUSALS_ZH: typeof REFUSALS = {
   notCaughtUp: '新节点追上日志后才能获得投票权。',
   noVoters: '至少要保留一个投票成员。',
   targetNotAVoter: '只有投票成员才能成为 Leader。',
-  transferInProgress: 'Leader 正在交接。',
+  transferInProgress: 'Leader 正在移交领导权。',
   other: '节点此刻无法执行这个操作。',
 };
 
@@ -332,8 +332,8 @@ export const zh: typeof en = {
   leadsWithout: (server) => z`现任 Leader ${server} 没有它的副本。`,
   stillLeads: (server, tally) => z`${server} 仍是 Leader，${totalZh(tally)}中有 ${tally.have} 个可用。`,
   leadsAndReaches: (server, tally) => z`Leader 是 ${server}，${totalZh(tally)}中有 ${tally.have} 个可用。`,
-  notHandedOver: (server) => z`交接尚未完成，${server} 仍是 Leader。`,
-  transferAborted: (server) => z`交接已中止，${server} 仍是 Leader。`,
+  notHandedOver: (server) => z`领导权移交尚未完成，${server} 仍是 Leader。`,
+  transferAborted: (server) => z`领导权移交已中止，${server} 仍是 Leader。`,
   challenged: (leader, servers) => z`${leader} 仍是 Leader，但 ${servers} 已进入新一轮选举。`,
   overtaken: (leader, servers) => z`${leader} 仍以为自己是 Leader，但 ${servers} 已进入新一轮选举。`,
   deposed: (server) => z`${server} 仍以为自己是 Leader。`,

@@ -63,7 +63,7 @@ export function describePrompt(step: Step, action: Action): Phrase | undefined {
       return say('A membership change is requested.', '集群收到成员变更请求。');
     case 'transferLeadership': {
       const target = step.name(action.target);
-      return say(`A leadership transfer to ${target} is requested.`, `集群收到把 Leader 转移给 ${target} 的请求。`);
+      return say(`A leadership transfer to ${target} is requested.`, `集群收到把领导权移交给 ${target} 的请求。`);
     }
     default:
       return undefined;

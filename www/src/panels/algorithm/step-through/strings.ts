@@ -55,7 +55,7 @@ const en = {
   noLine: 'The line of this rule was not recorded.',
   decisions: {
     continues: 'The server continues',
-    deniesVote: 'The server denies the vote',
+    deniesVote: 'The server refuses the vote',
     rejects: 'The server rejects the request',
     ignores: 'The server ignores the message',
     keepsLog: 'The server does not install the snapshot',
@@ -108,7 +108,7 @@ const zh: typeof en = {
     doesNotCommit: 'Leader 暂不提交该条目',
     givesUp: '节点放弃本轮选举',
     stepsDown: 'Leader 退位',
-    abortsTransfer: 'Leader 中止转移',
+    abortsTransfer: 'Leader 中止移交',
     delaysRead: 'Leader 推迟处理读请求',
   },
   changedBy: (line) => `第 ${line} 行的改动`,
