@@ -53,3 +53,16 @@ test("the element's styles use :has() only on the listed parts", () => {
   expect(sheets.length).toBeGreaterThan(20);
   expect(unlisted).toEqual([]);
 });
+
+// Chromium cannot limit such a rule to a class, or to its own document: any insertion then restyles the parent's whole subtree.
+test('no style sheet selects every sibling of a tag or of any element', () => {
+  const sheets = ['.', '../app', '../docs'].flatMap((folder) =>
+    readdirSync(`${import.meta.dirname}/${folder}`, { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.css'))
+      .map((file) => `${folder}/${file}`),
+  );
+  const hasRule = (file: string) =>
+    /(^|\s)(\*|[a-z]\w*) [+~] \*\s*[{,]/m.test(readFileSync(`${import.meta.dirname}/${file}`, 'utf8'));
+  expect(sheets).toContain('../app/landing/landing.css');
+  expect(sheets.filter(hasRule)).toEqual([]);
+});
