@@ -162,7 +162,7 @@ function claimsAbout(run: Cluster, { move, begin }: RecordedMove): Claims {
     'it is still writing to disk': () => subject.pendingWrites > 0,
     'the leader, #, is still writing to disk': (id) => view(id).role === 'leader' && isWriting(id),
     '@ ha(?:s a|ve) more up-to-date logs?': (ids) => numbers(ids).every(isAhead),
-    '@ still hears? from a leader': (ids) =>
+    '@ (?:has|have) just heard from a leader': (ids) =>
       numbers(ids).every((id) => network.leaders.some((leader) => network.carries(leader.id, id))),
     'it reaches only # of # [a-z ]+, and needs #': (have, total, need) =>
       Number(have) <= network.reachedBy(subject).length && Number(have) < Number(need) && Number(need) <= Number(total),

@@ -2,12 +2,12 @@
 
 import { MESSAGE_KIND, ROLE } from '../../engine/frame.js';
 import type { Cluster } from '../../engine.js';
+import { mayCampaign } from '../../model/campaigns.js';
 import type { MoveOutcome, MoveResult } from '../../model/directed-move.js';
 import type { FrameMessage, FrameServer } from '../../model/index.js';
 import { hasLeases } from '../../model/milestones/index.js';
 import { isCandidate, isUp } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
-import { mayCampaign } from './offer.js';
 
 const DEFAULT_TIMEOUTS_MS = [150, 300] as const;
 /** A move ends after this many of the longest election timeouts, or about this many steps. */
@@ -71,9 +71,7 @@ export class Director {
     this.network = network;
     this.#contenders = this.run
       .frame()
-      .servers.filter(
-        (one) => mayCampaign(this.run, network, one) && group.some(({ id }) => network.carries(one.id, id)),
-      );
+      .servers.filter((one) => mayCampaign(this.run, one) && group.some(({ id }) => network.carries(one.id, id)));
     return network;
   }
 

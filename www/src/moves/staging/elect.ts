@@ -1,7 +1,7 @@
 // Make leader: a leadership transfer if the server follows a leader, and otherwise an election.
 
 import { ROLE } from '../../engine/frame.js';
-import { isMember, isVoter } from '../../model/configurations.js';
+import { isVoter } from '../../model/configurations.js';
 import type { MoveResult } from '../../model/directed-move.js';
 import type { FrameServer } from '../../model/index.js';
 import { isRuleOn } from '../../model/majority.js';
@@ -60,7 +60,7 @@ function transfer(director: Director, leader: FrameServer, server: FrameServer):
 /** Waits until the voters would answer the server. Returns `false` if a leader has come or gone meanwhile. */
 function awaitVoters(director: Director, server: FrameServer): boolean {
   const { network, run } = director;
-  const voters = votersOf(director, server).filter((voter) => !hearsLeader(director, voter));
+  const voters = votersOf(director, server).filter((voter) => !director.network.hearsLeader(voter));
   // Such a leader will soon step down, which releases its followers.
   const isDoomed = (leader: FrameServer): boolean =>
     network.inLaterTerm(leader).length > 0 || (!network.hasQuorum(leader) && isRuleOn(run, 'checkQuorum'));
@@ -92,11 +92,6 @@ function campaign(director: Director, server: FrameServer): void {
 const votersOf = ({ network }: Director, server: FrameServer): FrameServer[] =>
   network.reachedBy(server).filter(({ id }) => isVoter(network.configurationOf(server), id));
 
-const hearsLeader = ({ network }: Director, { id, term }: FrameServer): boolean =>
-  network.leaders.some(
-    (leader) => leader.term >= term && network.carries(leader.id, id) && isMember(network.configurationOf(leader), id),
-  );
-
 /** Why further attempts would fail too. */
 function findObstacle(director: Director, server: FrameServer): MoveResult | undefined {
   const { run } = director;
@@ -115,7 +110,7 @@ function findObstacle(director: Director, server: FrameServer): MoveResult | und
   const newer = voters.filter((voter) => compareLogs(voter, server) > 0);
   const willing = group.filter((one) => !newer.includes(one) || !isRuleOn(run, 'electionRestriction'));
   if (!isQuorum(willing)) return result('logBehind', newer);
-  const loyal = isRuleOn(run, 'voteStickiness') ? voters.filter((voter) => hearsLeader(director, voter)) : [];
+  const loyal = isRuleOn(run, 'voteStickiness') ? voters.filter((voter) => network.hearsLeader(voter)) : [];
   const others = willing.filter((one) => !loyal.includes(one));
   // A leader that hears of the server's later term steps down, so the next attempt can succeed.
   const willStepDown = network.leaders.every((one) => network.inLaterTerm(one).length > 0);

@@ -2,7 +2,8 @@
 
 import { ROLE } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { configurationIndexes, isMember, isVoter, storedConfigurations } from '../../model/configurations.js';
+import { mayCampaign } from '../../model/campaigns.js';
+import { isMember, isVoter } from '../../model/configurations.js';
 import type { DirectedMove, MoveOutcome } from '../../model/directed-move.js';
 import type { FrameServer } from '../../model/index.js';
 import { compareLogs, isUp } from '../../model/reach/connectivity.js';
@@ -13,13 +14,6 @@ export const leaderFor = (network: Reach, { id }: FrameServer): FrameServer | un
   network.leaders.find(
     (leader) => leader.id === id || (network.canFollow(leader, id) && isMember(network.configurationOf(leader), id)),
   );
-
-/** Whether the server is a voter, or does not know yet that its removal is committed (dissertation §4.2.2). */
-export function mayCampaign(run: Run, network: Reach, server: FrameServer): boolean {
-  if (isVoter(network.configurationOf(server), server.id)) return true;
-  const [latest, previous] = storedConfigurations(run, server.id, configurationIndexes(run)).toReversed();
-  return Boolean(latest && previous && latest.index > server.commitIndex && isVoter(previous, server.id));
-}
 
 /** Why a move is not offered. One that is offered may still fail, and then shows why. */
 export function whyNotOffered(run: Run, move: DirectedMove, network = new Reach(run)): MoveOutcome | undefined {
@@ -32,7 +26,7 @@ export function whyNotOffered(run: Run, move: DirectedMove, network = new Reach(
   const leader = leaderFor(network, server);
   if (move.kind === 'elect') {
     if (server.role === ROLE.leader) return 'needless';
-    const isEligible = leader ? isVoter(network.configurationOf(leader), server.id) : mayCampaign(run, network, server);
+    const isEligible = leader ? isVoter(network.configurationOf(leader), server.id) : mayCampaign(run, server);
     return isEligible ? undefined : 'notVoter';
   }
   if (!leader) return 'noLeader';

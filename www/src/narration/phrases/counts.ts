@@ -17,7 +17,7 @@ export const outOf = (have: number, { total, of }: Pick<Tally, 'total' | 'of'>):
   `${have} of ${total} ${NOUNS[of]}${total === 1 ? '' : 's'}`;
 
 /** “5 个节点”. */
-export const totalZh = ({ total, of }: Tally): string => `${total} 个${NOUNS_ZH[of]}`;
+export const totalZh = ({ total, of }: Pick<Tally, 'total' | 'of'>): string => `${total} 个${NOUNS_ZH[of]}`;
 
 /** `areAll` is true if these are all the servers on screen. */
 export const listServers = {

@@ -2,9 +2,9 @@
 
 import type { Tally } from '../../../model/reach/connectivity.js';
 import { z } from '../../phrases/chinese.js';
-
-const HALVES = { servers: 'servers', voters: 'voters', old: 'old voters', new: 'new voters' };
-const HALVES_ZH = { servers: '节点', voters: '投票成员', old: '旧配置成员', new: '新配置成员' };
+import { outOf, totalZh } from '../../phrases/counts.js';
+import { overwritten } from '../../phrases/logs.js';
+import { whyRefused } from '../../phrases/votes.js';
 
 const range = (first: number, last: number): string =>
   first === last ? `${last}` : `${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
@@ -18,7 +18,7 @@ export function english(isPast: boolean) {
   const has = (count: number): string => verb(count === 1 ? 'has' : 'have', 'had');
   const are = verb('are', 'were');
   const betterLogs = (voters: string, count: number): string =>
-    `${voters} ${has(count)} ${count === 1 ? 'a more up-to-date log' : 'more up-to-date logs'}`;
+    whyRefused.en({ why: 'logBehind', voters, count, isPast });
   return {
     wins: (server: string, term: number, voters: string, count: number) =>
       `${server} ${verb('wins', 'won')} term ${term}${count === 0 ? '' : ` with ${count === 1 ? 'a vote' : 'votes'} from ${voters}`}.`,
@@ -44,7 +44,7 @@ export function english(isPast: boolean) {
     others: 'the others',
     copies: (first: number, last: number, term: number, { have, total, need, of }: Tally) => {
       const [noun, be, them] = first === last ? ['Entry', is, 'it'] : ['Entries', are, 'them'];
-      return `${noun} ${range(first, last)} of term ${term} ${be} on ${have} of ${total} ${HALVES[of]}${have < need ? `, too few to commit ${them}` : ''}.`;
+      return `${noun} ${range(first, last)} of term ${term} ${be} on ${outOf(have, { total, of })}${have < need ? `, too few to commit ${them}` : ''}.`;
     },
     olderTerm: (leader: string) => `${leader} ${cannot} commit an entry of an earlier term by counting its copies.`,
     notReplicated: (server: string, reason: string) => `${server} ${verb('does', 'did')} not catch up: ${reason}.`,
@@ -55,7 +55,7 @@ export function english(isPast: boolean) {
     deposed: (leader: string) => `Replication ${verb('stops', 'stopped')}: ${leader} ${is} no longer the leader.`,
     nothingToReplicate: `There ${is} nothing to replicate.`,
     overwrites: (leader: string, index: number, term: number, servers: string, wasOnMajority: boolean) =>
-      `${leader} has overwritten entry ${index} of term ${term} on ${servers}${wasOnMajority ? ', although a majority stored it' : ''}.`,
+      overwritten.en({ leader, index, term, servers, wasOnMajority }),
 
     tie: (candidates: string, votes: string, term: number) =>
       `The vote ${verb('splits', 'split')} ${votes} between ${candidates}, so nobody ${verb('wins', 'won')} term ${term}.`,
@@ -63,10 +63,9 @@ export function english(isPast: boolean) {
     undecided: (reason: string) => `The election ${is} not over yet: ${reason}.`,
 
     reachesTooFew: ({ have, total, need, of }: Tally) =>
-      `it ${verb('reaches', 'reached')} only ${have} of ${total} ${HALVES[of]}, and ${verb('needs', 'needed')} ${need}`,
+      `it ${verb('reaches', 'reached')} only ${outOf(have, { total, of })}, and ${verb('needs', 'needed')} ${need}`,
     betterLogs,
-    loyal: (voters: string, count: number) =>
-      `${voters} still ${verb(count === 1 ? 'hears' : 'hear', 'heard')} from a leader`,
+    loyal: (voters: string, count: number) => whyRefused.en({ why: 'heardLeader', voters, count, isPast }),
     reasons: {
       down: `it ${is} not running`,
       notVoter: `it ${is} not a voter`,
@@ -94,7 +93,7 @@ export const chinese: ReturnType<typeof english> = {
       : z`${server} 获得 ${voters} 的选票，当选任期 ${term} 的 Leader。`,
   takesOver: (leader, server, term) => z`${leader} 把领导权移交给 ${server}，后者在任期 ${term} 当选。`,
   rivalWon: (rival) => z`此前 ${rival} 抢先当选过，日志可能因此有变。`,
-  winsDespite: (voters) => z`虽然 ${voters} 的日志比它新而拒绝投票，它仍获得了足够的选票。`,
+  winsDespite: (voters) => z`虽然 ${whyRefused.zh({ why: 'logBehind', voters })}而拒绝投票，它仍获得了足够的选票。`,
   appendsNoOp: (server, index) => z`${server} 追加一条 no-op，即条目 ${index}。`,
   cannotWin: (server, reason) => z`${server} 无法当选：${reason}。`,
   notElected: (server, reason) => z`${server} 没有当选：${reason}。`,
@@ -107,7 +106,7 @@ export const chinese: ReturnType<typeof english> = {
   keeps: (leader, entries, receivers) => z`${leader} 保存了${entries}，但发给 ${receivers} 的消息都丢失了。`,
   others: '其他节点',
   copies: (first, last, term, { have, total, need, of }) =>
-    `${total} 个${HALVES_ZH[of]}中有 ${have} 个存有任期 ${term} 的${entriesZh(first, last)}${have < need ? '，不足以提交' : ''}。`,
+    `${totalZh({ total, of })}中有 ${have} 个存有任期 ${term} 的${entriesZh(first, last)}${have < need ? '，不足以提交' : ''}。`,
   olderTerm: (leader) => z`${leader} 不能仅凭副本数就提交旧任期的条目。`,
   notReplicated: (server, reason) => z`${server} 没有追上日志：${reason}。`,
   notPersisted: (server, entries, writing) => z`${server} 已有${entries}，但 ${writing}。`,
@@ -116,16 +115,16 @@ export const chinese: ReturnType<typeof english> = {
   deposed: (leader) => z`复制中止：${leader} 已不再是 Leader。`,
   nothingToReplicate: '没有需要复制的条目。',
   overwrites: (leader, index, term, servers, wasOnMajority) =>
-    z`${leader} 覆盖了 ${servers} 上任期 ${term} 的条目 ${index}${wasOnMajority ? '，尽管它曾复制到多数派' : ''}。`,
+    overwritten.zh({ leader, index, term, servers, wasOnMajority }),
 
   tie: (candidates, votes, term) => z`${candidates} 以 ${votes} 瓜分了选票，任期 ${term} 无人当选。`,
   noTie: (reason) => `没有出现选票瓜分：${reason}。`,
   undecided: (reason) => `选举尚未结束：${reason}。`,
 
   reachesTooFew: ({ have, total, need, of }) =>
-    `${total} 个${HALVES_ZH[of]}中它只能联系到 ${have} 个，而当选需要 ${need} 票`,
-  betterLogs: (voters) => z`${voters} 的日志比它新`,
-  loyal: (voters) => z`${voters} 仍能收到 Leader 的心跳`,
+    `${totalZh({ total, of })}中它只能联系到 ${have} 个，而当选需要 ${need} 票`,
+  betterLogs: (voters) => whyRefused.zh({ why: 'logBehind', voters }),
+  loyal: (voters) => whyRefused.zh({ why: 'heardLeader', voters }),
   reasons: {
     down: '它没有在运行',
     notVoter: '它不是投票成员',
