@@ -85,6 +85,7 @@ test('Figure 8 takes at most 35 presses, and a press during a replay does not fo
   await choose(1, 'Restart');
   await press(button('Play'));
   await expect.poll(terms).toEqual([3, 3, 3, 3, 3]);
+  await expect.poll(sentence).toContain('entry 2 of term 2 on S1, S2 and S3, although a majority stored it.');
   expect(presses).toBeLessThanOrEqual(35);
   await expect.poll(branches).toBe(1);
   expect(problems).toEqual([]);

@@ -52,7 +52,7 @@ describe.each([
     [
       'a refused vote',
       'logs 1 2 | 1 1 1 | 1 2\ntimeout S2 nowait\nwait for vote to arrive\nhighlight vote:S2>S1',
-      /1\|#3\|term 1\s<\s2.*2\|#2\|Refused: S1 has a more up-to-date log/,
+      /1\|#3\|term 1\s<\s2.*2\|#2\|Refused: log is less up to date/,
     ],
     ['copies', `${LED}isolate S1\nwrite x = 2\nhighlight copies`, /1 copy, 2 needed\|Too few copies/],
     ['another drawing as text', `${LED}highlight indexes`, /S2: nextIndex 3, matchIndex 2/],

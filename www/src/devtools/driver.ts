@@ -9,7 +9,7 @@ import { nextChange, type Stops } from '../moves/next-change/changes.js';
 import { direct } from '../moves/staging/direct.js';
 import { describeDirected } from '../narration/moves/staging/describe.js';
 import type { Breakpoints } from '../state/breakpoints.js';
-import { stepToChange } from '../state/stepping.js';
+import { stepToChange } from '../state/next-change.js';
 import type { Store } from '../state/store.js';
 import { warnIfLong } from './debug-run.js';
 import { isManual } from './manual-delivery.js';

@@ -163,8 +163,8 @@ test('a leader refuses a vote because it leads, and the candidate then deposes i
   const run = await sandbox();
   run.timeout(4);
   stepTo(run, 37);
-  expect(card(vote, run, lastEvent(run, 2, 'voteDenied'))).toContain('Refused: S2 is a leader itself');
-  expect(card(vote, run, lastEvent(run, 3, 'voteDenied'))).toContain('Refused: S3 has just heard from a leader');
+  expect(card(vote, run, lastEvent(run, 2, 'voteDenied'))).toContain('Refused: S2 is the leader');
+  expect(card(vote, run, lastEvent(run, 3, 'voteDenied'))).toContain('Refused: just heard from a leader');
   expect(why(run)).toEqual([
     'S4 is a candidate in term 2 and has 1 of the 3 votes needed.',
     'S4 is already in term 2. Leader S2 will step down when a reply tells it so.',

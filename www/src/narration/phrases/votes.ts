@@ -1,7 +1,8 @@
-// Why a vote is refused. The vote drawing of a recorded figure downloads this module, so it imports no code.
+// Why a vote is refused. A server “refuses” a vote, and “rejects” only entries.
 
 import type { VoteDenial } from '../../catalog/types.js';
 import type { Language } from '../../util/language.js';
+import { z } from './chinese.js';
 
 export interface VoteRefusal {
   /** `leaderAlive` is also the reason of a server that has just restarted. The last two are its more exact forms. */
@@ -30,16 +31,15 @@ export const whyRefused: Record<Language, (refusal: VoteRefusal) => string> = {
       isLeader: `${is} a leader itself`,
     }[why];
   },
-  zh({ why, voters = '', votedFor, term }) {
-    // A space sets off a Latin name, but not a count such as “5 个节点”.
-    const who = voters.replace(/\P{Script=Han}$/u, '$& ');
-    return {
-      logBehind: `${who || '自己'}的日志较新`,
-      alreadyVoted: `${who}${votedFor ? `已投给${votedFor.replace(/^\P{Script=Han}/u, ' $&')}` : '已经投过票'}`,
-      staleTerm: `${who}已进入任期 ${term}`,
-      leaderAlive: `${who}认为 Leader 还在`,
-      heardLeader: `${who}刚收到过 Leader 的消息`,
-      isLeader: `${who}自己就是 Leader`,
+  zh({ why, voters, votedFor, term }) {
+    const reason = {
+      logBehind: `${voters ? '' : '自己'}的日志较新`,
+      alreadyVoted: votedFor ? z`已投给 ${votedFor}` : '已经投过票',
+      staleTerm: `已进入任期 ${term}`,
+      leaderAlive: '认为 Leader 还在',
+      heardLeader: '刚收到过 Leader 的消息',
+      isLeader: '自己就是 Leader',
     }[why];
+    return voters ? z`${voters} ${reason}` : reason;
   },
 };

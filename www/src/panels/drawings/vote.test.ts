@@ -32,7 +32,7 @@ test('with equal terms the shorter log is refused', async () => {
   const facts = voteFacts(await atLessonStep(RESTRICTION, 3), S3_TO_S2);
   expect(facts).toMatchObject({ ...SHORTER, answer: { type: 'logBehind' } });
   expect(facts && drawing.view(facts, { t: en, language: 'en' }).text).toBe(
-    'S3 asks S2. The last entry of S3 has term 1 and index 1. The last entry of S2 has term 1 and index 2. Refused: S2 has a more up-to-date log',
+    'S3 asks S2. The last entry of S3 has term 1 and index 1. The last entry of S2 has term 1 and index 2. Refused: log is less up to date',
   );
 });
 

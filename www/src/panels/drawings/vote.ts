@@ -5,7 +5,7 @@ import { ROLE } from '../../engine/frame.js';
 import { can, type Run, type RunState } from '../../engine/run.js';
 import { type EventView, type MessageView, ROLE_NAMES } from '../../model/index.js';
 import { latestEvents } from '../../model/latest-events.js';
-import { type VoteRefusal, whyRefused } from '../../narration/phrases/votes.js';
+import { voteLabels } from '../../narration/phrases/vote-labels.js';
 import { ANYWHERE, type Drawing, isRecent, type Pointer, type ViewContext } from './drawing.js';
 import { entryBox, serverDot, type Tone, verdict } from './parts.js';
 import styles from './vote.css?inline';
@@ -106,9 +106,7 @@ const en = {
     index === 0 ? `The log of ${name} is empty.` : `The last entry of ${name} has term ${term} and index ${index}.`,
   asks: (candidate: string, voter: string) => `${candidate} asks ${voter}.`,
   pending: 'Request in flight',
-  granted: 'Granted: log is up to date',
-  grantedBehind: 'Granted to a less up-to-date log',
-  refused: (refusal: VoteRefusal) => `Refused: ${whyRefused.en(refusal)}`,
+  ...voteLabels.en,
 };
 
 const zh: typeof en = {
@@ -123,21 +121,24 @@ const zh: typeof en = {
     index === 0 ? `${name} 的日志为空。` : `${name} 最后一个条目的任期是 ${term}，索引是 ${index}。`,
   asks: (candidate, voter) => `${candidate} 向 ${voter} 请求投票。`,
   pending: '请求尚未到达',
-  granted: '同意：日志至少一样新',
-  grantedBehind: '日志较旧，却得到了选票',
-  refused: (refusal) => `拒绝：${whyRefused.zh(refusal)}`,
+  ...voteLabels.zh,
 };
 
 function outcomeOf({ answer, voter, isBehind }: VoteFacts, w: typeof en, name: (id: number) => string): [string, Tone] {
-  if (answer.type === 'pending') return [w.pending, 'plain'];
-  if (answer.type === 'granted') return isBehind ? [w.grantedBehind, 'bad'] : [w.granted, 'ok'];
-  const refusal: VoteRefusal = {
-    why: answer.type === 'leaderAlive' ? 'heardLeader' : answer.type,
-    voters: name(voter),
-  };
-  if (answer.type === 'alreadyVoted') refusal.votedFor = name(answer.votedFor);
-  if (answer.type === 'staleTerm') refusal.term = answer.currentTerm;
-  return [w.refused(refusal), 'warn'];
+  switch (answer.type) {
+    case 'pending':
+      return [w.pending, 'plain'];
+    case 'granted':
+      return isBehind ? [w.grantedBehind, 'bad'] : [w.granted, 'ok'];
+    case 'alreadyVoted':
+      return [w.alreadyVoted(name(answer.votedFor)), 'warn'];
+    case 'isLeader':
+      return [w.isLeader(name(voter)), 'warn'];
+    case 'staleTerm':
+      return [w.staleTerm(answer.currentTerm), 'warn'];
+    default:
+      return [w[answer.type], 'warn'];
+  }
 }
 
 /** The words of the drawing, which a poster has too. */
