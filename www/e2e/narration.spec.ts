@@ -44,7 +44,7 @@ test('the line follows each of the five actions, a crash and a restart', async (
   for (const [control, sentence] of [
     ['[data-do="write"]', /^Write x = 1: confirmed\. 5 of 5 servers have a copy/],
     ['[data-do="read"]', /^Read x: 1\./],
-    ['[data-do="snapshot"]', /S1 replaced .* with a snapshot/],
+    ['[data-do="snapshot"]', /S1 replaces .* with a snapshot/],
     ['[data-do="partition"]', /^You cut off S1 and S2\. S[345] is the new leader/],
     ['[data-do="heal"]', /^You healed the network\. S1 steps down/],
     ['.inspector [data-act="crash"]', /^You crashed S1\. .* 4 of 5 servers/],
