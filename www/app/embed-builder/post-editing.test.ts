@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Cluster } from '../../src/engine.js';
 import { momentAt } from '../../src/model/story.js';
@@ -57,6 +58,19 @@ test('edits and options stay when the run goes on', async () => {
   expect(textsOf(second).slice(0, 3)).toEqual(['Calm.', expect.stringContaining('is confirmed'), 'Boom.']);
   expect(textsOf(second).at(-1)).toContain('S2 restarts');
   expect(second).toMatchObject({ annotations: { title: 'Mine', unplaced: [] }, options: first.options });
+});
+
+test('a post of 0.1.9 keeps each of its captions when its run goes on, and gets no second one for the same news', async () => {
+  const { edited } = JSON.parse(
+    readFileSync(new URL('../../fixtures/1a5f9a50/embed-page.json', import.meta.url), 'utf8'),
+  );
+  const earlier = at(new URL(edited.address, 'https://example.org/').hash);
+  const run = await open({ src: earlier.run?.src });
+  run.advance(20);
+  run.restart(2);
+  const { captions, unplaced } = (await post(run, earlier, '')).annotations;
+  expect(captions.slice(0, -1)).toMatchObject(earlier.annotations.captions);
+  expect([captions.at(-1)?.text, unplaced]).toEqual([expect.stringContaining('S2 restarts'), []]);
 });
 
 const attributesOf = async (choices: Choices) => (await figureOf(at(hashOf(choices)), ''))?.attributes;

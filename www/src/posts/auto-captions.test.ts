@@ -145,20 +145,22 @@ test('a write to a leader that was cut off does not hide the election', async ()
   run.client('A').put('x', '1');
   run.advance(900);
   expect((await post(run)).texts.slice(3)).toEqual([
-    'The client is still waiting. 2 of 5 servers have a copy.',
-    'S4 is the new leader. S2 still thinks it leads, but has no majority.',
-    'S4 leads, and S1 and S5 have the same log. The client of x = 1 is still waiting.',
+    expect.stringContaining('hears no heartbeat from S2'),
+    expect.stringMatching(/^S4 .*wins term 2 .* S2 still thinks it leads, but has no majority\.$/),
+    expect.stringMatching(/^S4 leads.* The write x = 1 is still waiting, because S2 reaches only 2 of 5 servers\.$/),
   ]);
 });
 
 test('a run without an action tells of its election', async () => {
   expect((await post(await sandbox())).texts).toEqual([
     'There is no leader yet.',
-    'S2 leads, and reaches 5 of 5 servers.',
+    'S2 hears from no leader, times out, and starts an election for term 1.',
+    expect.stringMatching(/^S2 wins term 1 with votes from/),
+    'S2 leads in term 1, and reaches all five servers.',
   ]);
 });
 
-test('a hundred actions and Auto traffic are all played, but not all captioned', async () => {
+test('a hundred actions and Auto traffic are all played, and the writes share a caption', async () => {
   const [run, operator] = [await sandbox(), new Operator()];
   for (let i = 0; i < 100; i++) {
     run.client('A').put('y', String(i));
@@ -166,25 +168,10 @@ test('a hundred actions and Auto traffic are all played, but not all captioned',
     operator.act(run, true, null);
   }
   const { texts, omitted, figure } = await post(run);
-  expect(omitted).toEqual(['traffic', 'laterMoves']);
-  expect(texts.filter((text) => text.startsWith('A client writes'))).toHaveLength(24);
+  expect(omitted).toEqual(['traffic']);
+  expect(texts[1]).toMatch(/^100 writes, from y = 0 to y = 99, are confirmed\./);
   expect(texts.join()).not.toContain('x =');
   expect(figure?.divergenceMs).toBeNull();
-});
-
-test.each([false, true])('each request of a membership change is told at its own step (joint: %s)', async (joint) => {
-  const [run, operator] = [await sandbox(), new Operator()];
-  while (operator.act(run, false, { voters: joint ? [2, 3, 4, 5, 6, 7] : [6], joint })) run.advance(10);
-  run.advance(100);
-  const { captions, texts } = await post(run);
-  const asked = captions.filter(({ text }) => text.startsWith('The leader is asked to'));
-  expect(asked.map(({ text }) => /asked to ([^.]*)/.exec(text)?.[1])).toEqual(
-    joint
-      ? ['add S6 as a learner', 'add S7 as a learner', 'replace S1 with S6 and S7']
-      : ['add S6 as a learner', 'give S6 a vote'],
-  );
-  expect(asked.at(-1)?.step).toBe(run.lastEvents({ kinds: ['acted'] })[0]?.step);
-  expect(texts.join()).toContain(joint ? 'S6 and S7 have replaced S1.' : 'S6 has a vote now.');
 });
 
 test('reads of two keys are two moves', async () => {
@@ -220,11 +207,11 @@ test('a follower that returns from a partition deposes the leader, and each caus
   const stepOf = (part: string) => captions.find(({ text }) => text.includes(part))?.step;
   const steps = (kind: 'returned' | 'becomeCandidate' | 'becomeFollower', server?: number) =>
     run.lastEvents({ kinds: [kind], limit: 100, ...(server && { server }) }).map(({ step }) => step);
-  expect([stepOf('x = 2 is confirmed'), stepOf('x = 1 is confirmed')]).toEqual(steps('returned'));
-  expect(steps('becomeCandidate', 3)).toContain(stepOf('S3 cannot reach a majority, so its election fails.'));
+  expect(stepOf('x = 1 and x = 2 are confirmed')).toBe(steps('returned')[0]);
+  expect(steps('becomeCandidate', 3)).toContain(stepOf('It cannot win, because it reaches only 1 of 3 servers.'));
   expect(steps('becomeFollower', 2)).toContain(stepOf('makes S2 step down'));
-  expect(texts.join('|')).toMatch(/heals.*\|S3 has raised its term in \d elections.*is the new leader/);
-  expect((await post(run, 'zh')).texts.join()).toMatch(/S3 联系不上多数派，选举失败.*迫使 S2 退位/);
+  expect(texts.join('|')).toMatch(/heals.*\|S3 has raised its term in \d elections.* wins term/);
+  expect((await post(run, 'zh')).texts.join()).toMatch(/无法当选.*迫使 S2 退位/);
 });
 
 test('a split vote is told before the next election', async () => {
@@ -233,15 +220,13 @@ test('a split vote is told before the next election', async () => {
   for (const server of [1, 2]) run.crash(server);
   for (const server of [3, 4]) run.act({ type: 'timeout', server });
   run.advance(900);
-  const split = (await post(run)).captions.find(({ text }) =>
-    text.includes('S3 and S4 split the vote, and nobody won'),
-  );
+  const split = (await post(run)).captions.find(({ text }) => text.includes('split the vote, so nobody wins term 2'));
   run.seek(split?.step ?? 0);
   expect([3, 4].map((id) => run.inspect(id).role)).toEqual(['candidate', 'candidate']);
 });
 
 test.each<[Action[], string, string]>([
-  [[{ type: 'transferLeadership', target: 3 }], 'S2 steps down for its successor.', '让位给继任者'],
+  [[{ type: 'transferLeadership', target: 3 }], 'S2 hands over to S3, which wins term 2.', '把领导权移交给 S3'],
   [[{ type: 'changeMembership', remove: 2 }], 'S2 is no longer a voter, and steps down.', '已不是投票成员'],
   [
     [

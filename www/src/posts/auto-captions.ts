@@ -7,11 +7,9 @@ import { actionsOf, isTooLong, readSavedRun } from '../state/author-marks.js';
 import { lessonFor } from '../state/lessons.js';
 import { captionMoments } from '../state/story/story.js';
 import { type Annotations, byPosition, type Caption } from './annotations.js';
-import { CaptionWriter } from './caption-writer.js';
-import { recordedMoves, withRefusal } from './recorded-moves.js';
+import { writeCaptions } from './caption-writer.js';
+import { recordedMoves } from './recorded-moves.js';
 
-/** Further moves get no captions. */
-const MAX_MOVES = 24;
 /** A figure plays 100,000 steps of a script, and captions take some of them. */
 const MAX_STEPS = 90_000;
 /** Of a text, and of a run from the Sandbox. */
@@ -64,15 +62,9 @@ function captionRun(run: Cluster, t: Strings): { captions: Caption[]; omitted: O
   const moves = all.filter(({ step }) => !hasOwn || step >= firstAction);
 
   const omitted: Omission[] = hasTraffic ? ['traffic'] : [];
-  const directed = moves.flatMap((move) => move.directed ?? []);
-  const writer = new CaptionWriter(run, t, hasTraffic, directed);
-  if (!hasOwn) writer.addOpening(moves[0]?.step ?? end, moves.length === 0);
-  for (const [i, move] of moves.slice(0, MAX_MOVES).entries()) {
-    const until = moves[i + 1]?.step ?? end;
-    if (move.directed) writer.addDirected(move.directed, until);
-    else writer.addMove(withRefusal(run, move), until);
-  }
-  if (moves.length > MAX_MOVES) omitted.push('laterMoves');
-  else if (moves.length > 0) writer.addEnding();
-  return { captions: [...fromLesson, ...writer.captions()], omitted };
+  if (hasOwn && moves.length === 0) return { captions: fromLesson, omitted };
+  const span = { start: moves[0]?.step ?? 0, end, moves, hasTraffic };
+  const { captions, isCutShort } = writeCaptions(run, t, span, { isContinued: hasOwn });
+  if (isCutShort) omitted.push('laterMoves');
+  return { captions: [...fromLesson, ...captions], omitted };
 }

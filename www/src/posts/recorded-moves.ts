@@ -10,6 +10,8 @@ import { TRAFFIC_CLIENT } from '../state/operator.js';
 /** A directed move stands for all the actions between its notes. */
 export type PostMove = UserMove & { directed?: RecordedMove };
 
+export const lastStepOf = ({ step, actions, directed }: PostMove): number => directed?.end ?? step + actions.length;
+
 /** The moves up to the current step, without notes and Auto traffic. */
 export function recordedMoves(run: Cluster): { moves: PostMove[]; hasTraffic: boolean } {
   const directed = directedMoves(run).filter(({ end }) => end <= run.frame().header.step);

@@ -32,12 +32,13 @@ export function readLeadership(emit: Emit, leaders: Leaders, firstTerm: number):
     emit('campaigned', campaign.facts);
   }
 
-  function end(server: number, isLost: boolean): void {
+  function end(server: number, isLost: boolean, cause?: 'laterTerm'): void {
     const campaign = open.get(server);
     if (!campaign) return;
     open.delete(server);
     const { facts, denials, lastReplyStep } = campaign;
-    const why = DENIALS.find((one) => wasDenied(campaign, one)) ?? (lastReplyStep ? 'tooFewVotes' : 'noReplies');
+    const why =
+      DENIALS.find((one) => wasDenied(campaign, one)) ?? cause ?? (lastReplyStep ? 'tooFewVotes' : 'noReplies');
     const refusers = [...denials.keys()].filter((voter) => denials.get(voter) === why).sort((a, b) => a - b);
     if (isLost) emit('electionLost', { ...facts, why, refusers, lastReplyStep });
 
@@ -88,7 +89,11 @@ export function readLeadership(emit: Emit, leaders: Leaders, firstTerm: number):
       leaders.delete(server);
       if (term !== undefined) emit('steppedDown', { server, term, cause: causeOf(event, term) });
       // A candidate that nobody has refused was only overtaken.
-      end(server, Boolean(open.get(server)?.denials.size));
+      end(
+        server,
+        Boolean(open.get(server)?.denials.size),
+        event.data.reason.type === 'higherTerm' ? 'laterTerm' : undefined,
+      );
     },
     crashed({ server }) {
       if (leaders.delete(server)) emit('leaderCrashed', { server });

@@ -66,9 +66,3 @@ export function stagedEntry(run: Run, recorded: RecordedMove): StagedEntry | und
   while (isAlike(entryIn(state, move.server, last + 1))) last++;
   return { entry, last, step: end, holders: holders.map(({ id }) => id), tally };
 }
-
-/** Each entry once, as the last move that staged it has left it. */
-export function stagedEntries(run: Run, moves: readonly RecordedMove[]): StagedEntry[] {
-  const all = moves.flatMap((move) => stagedEntry(run, move) ?? []);
-  return [...new Map(all.map((one) => [`${one.entry.index} ${one.entry.term}`, one])).values()];
-}

@@ -18,14 +18,11 @@ export function describeStepDown(now: Situation): Sentence[] {
   return say('stepDown', former && now.words.stepsDown(now.name(former.server), former.cause, (id) => now.name(id)));
 }
 
-export function describeLostElection(
-  now: Situation,
-  { server, preVote, why, refusers }: Milestone<'electionLost'>,
-): string {
+function describeLostElection(now: Situation, { server, preVote, why, refusers }: Milestone<'electionLost'>): string {
   return now.words.electionLost(now.name(server), preVote, why, now.names(refusers), refusers.length);
 }
 
-export const describeSplitVote = (now: Situation, { candidates }: Milestone<'splitVote'>): string =>
+const describeSplitVote = (now: Situation, { candidates }: Milestone<'splitVote'>): string =>
   now.words.splitVote(now.names(candidates), candidates.length);
 
 /** Says why the election that the user forced has not made its candidate the leader. */

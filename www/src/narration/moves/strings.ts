@@ -21,6 +21,8 @@ export const GUARANTEES = [
 
 const MAX_WRITES = 3;
 
+export const isRefusal = (why: LostElectionCause) =>
+  why === 'logBehind' || why === 'leaderAlive' || why === 'alreadyVoted';
 const isMajority = ({ need, total }: Tally): boolean => 2 * need > total;
 const needed = (tally: Tally): string =>
   `${tally.need} ${tally.need === 1 ? 'is' : 'are'} needed${isMajority(tally) ? ' for a majority' : ''}`;
@@ -120,11 +122,13 @@ export const en = {
   noWinner: 'There is still no leader, because no server has won enough votes.',
   electionLost: (server: string, isPreVote: boolean, why: LostElectionCause, refusers: string, count: number) =>
     `${server} lost its ${isPreVote ? 'pre-vote' : 'election'}: ${
-      why === 'tooFewVotes'
-        ? 'it got too few votes'
-        : why === 'noReplies'
-          ? 'it got no reply'
-          : whyRefused.en({ why, voters: refusers, count, isPast: true })
+      isRefusal(why)
+        ? whyRefused.en({ why, voters: refusers, count, isPast: true })
+        : {
+            laterTerm: 'it learned of a later term',
+            tooFewVotes: 'it got too few votes',
+            noReplies: 'it got no reply',
+          }[why]
     }.`,
   splitVote: (servers: string, count: number) =>
     `${capitalise(servers, count)} split the vote, and nobody won that election.`,
@@ -316,11 +320,9 @@ export const zh: typeof en = {
   noWinner: '没有节点拿到足够的选票，仍未选出 Leader。',
   electionLost: (server, isPreVote, why, refusers) =>
     z`${server} ${isPreVote ? '的 PreVote 没有通过' : '落选'}：${
-      why === 'tooFewVotes'
-        ? '得票不够'
-        : why === 'noReplies'
-          ? '没有收到任何响应'
-          : whyRefused.zh({ why, voters: refusers })
+      isRefusal(why)
+        ? whyRefused.zh({ why, voters: refusers })
+        : { laterTerm: '得知了更高的任期', tooFewVotes: '得票不够', noReplies: '没有收到任何响应' }[why]
     }。`,
   splitVote: (servers) => z`选票被 ${servers} 瓜分，这一轮没有选出 Leader。`,
   preVoteFailed: (server, leader) => z`${server} 的 PreVote 没有通过，${leader} 仍是 Leader。`,

@@ -3,7 +3,6 @@
 import type { Tally } from '../../../model/reach/connectivity.js';
 import { z } from '../../phrases/chinese.js';
 import { outOf, totalZh } from '../../phrases/counts.js';
-import { overwritten } from '../../phrases/logs.js';
 import { whyRefused } from '../../phrases/votes.js';
 
 const range = (first: number, last: number): string =>
@@ -54,8 +53,6 @@ export function english(isPast: boolean) {
     theLeader: (leader: string) => `the leader, ${leader},`,
     deposed: (leader: string) => `Replication ${verb('stops', 'stopped')}: ${leader} ${is} no longer the leader.`,
     nothingToReplicate: `There ${is} nothing to replicate.`,
-    overwrites: (leader: string, index: number, term: number, servers: string, wasOnMajority: boolean) =>
-      overwritten.en({ leader, index, term, servers, wasOnMajority }),
 
     tie: (candidates: string, votes: string, term: number) =>
       `The vote ${verb('splits', 'split')} ${votes} between ${candidates}, so nobody ${verb('wins', 'won')} term ${term}.`,
@@ -114,8 +111,6 @@ export const chinese: ReturnType<typeof english> = {
   theLeader: (leader) => `Leader ${leader}`,
   deposed: (leader) => z`复制中止：${leader} 已不再是 Leader。`,
   nothingToReplicate: '没有需要复制的条目。',
-  overwrites: (leader, index, term, servers, wasOnMajority) =>
-    overwritten.zh({ leader, index, term, servers, wasOnMajority }),
 
   tie: (candidates, votes, term) => z`${candidates} 以 ${votes} 瓜分了选票，任期 ${term} 无人当选。`,
   noTie: (reason) => `没有出现选票瓜分：${reason}。`,

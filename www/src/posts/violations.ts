@@ -1,0 +1,21 @@
+// Tells the safety violations and the lost writes.
+
+import { type Draft, groupAdjacent } from './draft.js';
+
+/** One violation causes many more. Between two moves, each invariant and each sentence is told once. */
+export function tellViolations(draft: Draft, afterStep: number): void {
+  const all = [...draft.milestones('violation'), ...draft.milestones('lost')]
+    .filter(({ step }) => step > afterStep)
+    .sort((a, b) => a.step - b.step);
+  for (const interval of groupAdjacent(all, ([first], { step }) => step <= draft.beforeNextMove(first?.step ?? 0))) {
+    const [invariants, told] = [new Set<string>(), new Set<string>()];
+    for (const one of interval) {
+      if (one.type === 'violation' && invariants.has(one.invariant)) continue;
+      if (one.type === 'violation') invariants.add(one.invariant);
+      draft.at(one.step);
+      const texts = draft.describe(['violation'], one.step - 1).filter((text) => !told.has(text));
+      for (const text of texts) told.add(text);
+      draft.add('violation', ...texts);
+    }
+  }
+}

@@ -1,0 +1,68 @@
+// Stages runs as a user of the Sandbox does, and reads the captions of their posts.
+
+import { onTestFinished } from 'vitest';
+import type { Cluster } from '../engine.js';
+import { type Language, loadStrings } from '../i18n/index.js';
+import { leaderOf } from '../model/index.js';
+import type { Preset } from '../model/presets.js';
+import { direct } from '../moves/staging/direct.js';
+import type { Caption } from '../posts/annotations.js';
+import { annotateRun } from '../posts/auto-captions.js';
+import { Operator } from '../state/operator.js';
+import { openCluster } from './open-cluster.js';
+
+export interface Staging {
+  servers?: number;
+  seed?: number;
+  preset?: Preset;
+  /** Moves such as `crash 3; write; play 100`. A number is a server, or milliseconds. With seed 1, S2 leads at first. */
+  lines: string;
+}
+
+export async function stage({ servers = 5, seed = 1, preset = 'paper', lines }: Staging): Promise<Cluster> {
+  const run = await openCluster({ servers, seed, preset });
+  onTestFinished(() => run.dispose());
+  run.advance(500);
+  for (const [word = '', ...numbers] of lines.split('; ').map((line) => line.split(' ')))
+    act(run, word, numbers.map(Number));
+  return run;
+}
+
+function act(run: Cluster, word: string, ids: number[]): void {
+  const [server = 0, other = 0] = ids;
+  const all = run.frame().servers.map(({ id }) => id);
+  const count = run.history({ limit: 1_000 }).length + 1;
+  const request = { client: `c${count}`, key: 'x', ...(server && { server }) };
+  if (word === 'play') run.advance(server);
+  else if (word === 'elect' || word === 'replicate' || word === 'splitVote') direct(run, { kind: word, server });
+  else if (word === 'crash' || word === 'restart' || word === 'pause' || word === 'timeout')
+    run.act({ type: word, server });
+  else if (word === 'write') run.act({ type: 'clientWrite', ...request, value: String(count) });
+  else if (word === 'read') run.act({ type: 'clientRead', ...request });
+  else if (word === 'isolate') run.act({ type: 'partition', groups: [ids, all.filter((id) => !ids.includes(id))] });
+  else if (word === 'cut') run.act({ type: 'cut', a: server, b: other });
+  else if (word === 'heal') run.act({ type: 'heal' });
+  else if (word === 'snapshot') for (const id of ids) run.act({ type: 'snapshot', server: id });
+  else if (word === 'remove') run.act({ type: 'changeMembership', remove: server });
+  else if (word === 'unstick') run.act({ type: 'setRule', rule: 'voteStickiness', on: false });
+  else if (word === 'slowDisks') for (const id of ids) run.act({ type: 'setDiskLatency', server: id, ms: 500 });
+  else if (word === 'add' || word === 'voters') {
+    const operator = new Operator();
+    for (let tries = 0; tries < 200 && operator.act(run, false, { voters: ids, joint: word === 'voters' }); tries++)
+      run.advance(10);
+  } else if (word === 'newLeader') {
+    const term = leaderOf(run.frame())?.term ?? 0;
+    for (let tries = 0; tries < 200 && (leaderOf(run.frame())?.term ?? 0) <= term; tries++) run.advance(10);
+  } else throw new Error(`Unknown move: ${word}`);
+}
+
+/** Leaves the run at its step. */
+export async function captionsOf(run: Cluster, language: Language = 'en'): Promise<Caption[]> {
+  const { step } = run.frame().header;
+  const { captions } = annotateRun(run, await loadStrings(language)).annotations;
+  run.seek(step);
+  return captions;
+}
+
+export const textsOf = async (staging: Staging, language: Language = 'en'): Promise<string[]> =>
+  (await captionsOf(await stage(staging), language)).map(({ text }) => text);
