@@ -325,6 +325,26 @@ test('the preview follows a caption that is added, moved or placed', async () =>
   await unplaced.waitFor({ state: 'detached' });
 });
 
+test('Place replaces a generated caption, and stands beside an edited one', async () => {
+  const page = await withRun('&captions=auto');
+  const captions = page.getByRole('textbox', { name: 'Caption at' });
+  const texts = () => captions.evaluateAll((all) => all.map((one) => (one as HTMLTextAreaElement).value));
+  const settled = () => page.locator('.result[data-status="ready"]').waitFor();
+  await captions.first().fill('Edited.');
+  const [, , ...later] = await texts();
+  await page.goto(`${page.url()}&unplaced=One.&unplaced=Two.`);
+  await page.reload();
+  for (const [text, moment] of [
+    ['Two.', '2'],
+    ['One.', '1'],
+  ] as const) {
+    await settled();
+    await page.locator('raft-playground:not(.loading)').evaluate((node: RaftPlayground, to) => node.goTo(to), moment);
+    await page.getByRole('group', { name: text, exact: true }).getByRole('button', { name: 'Place' }).click();
+  }
+  await expect.poll(texts).toEqual(['Edited.', 'One.', 'Two.', ...later]);
+});
+
 test('readers can be allowed to play, or the form says why not', async () => {
   const page = await withRun('&captions=auto');
   const moves = page.getByRole('group', { name: 'Let readers play' });

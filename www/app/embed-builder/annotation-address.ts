@@ -2,10 +2,11 @@
 
 import { type Annotations, byPosition } from '../../src/posts/annotations.js';
 
-/** Reads `title=…&caption=1200ms+Text&caption=1300ms-step42+Text&until=50` from the builder's address. */
+/** Reads `title=…&caption=1200ms+Text&caption=1300ms-step42+Text&generated=1.2&until=50` from the builder's address. */
 export function parseAnnotations(hash: string): Annotations {
   const options = new URLSearchParams(hash.slice(1));
-  const captions = options.getAll('caption').flatMap((value) => {
+  const generated = options.get('generated')?.split('.') ?? [];
+  const captions = options.getAll('caption').flatMap((value, at) => {
     const [, time, step, replaces, text = ''] =
       /^(\d{1,9}(?:\.\d+)?)ms(?:-step(\d{1,9}))?(?:-replaces(\d{1,9}))? (.*)$/s.exec(value) ?? [];
     return time
@@ -14,6 +15,7 @@ export function parseAnnotations(hash: string): Annotations {
             timeMs: Number(time),
             ...(step && { step: Number(step) }),
             ...(replaces && { replaces: Number(replaces) }),
+            ...(generated.includes(String(at + 1)) && { isGenerated: true }),
             text,
           },
         ]
@@ -45,6 +47,8 @@ export function formatAnnotations({
       'caption',
       `${timeMs}ms${step === undefined ? '' : `-step${step}`}${replaces ? `-replaces${replaces}` : ''} ${text}`,
     );
+  const generated = captions.flatMap(({ isGenerated }, at) => (isGenerated ? at + 1 : []));
+  if (generated.length > 0) options.set('generated', generated.join('.'));
   for (const text of unplaced) options.append('unplaced', text);
   if (until !== undefined) options.set('until', String(until));
   if (isPending || isComplete) options.set('captions', isPending ? 'auto' : 'all');

@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { type Annotations, byPosition, type Caption } from '../../src/posts/annotations.js';
+import { type Annotations, byPosition, type Caption, withPlaced } from '../../src/posts/annotations.js';
 import type { FormContext } from './form.js';
 
 /** At up to three bytes each, this is within the engine's limit for a text. */
@@ -16,20 +16,22 @@ export function annotationFields({ t, choices: { annotations }, preview, change 
 
   const focus = (selector: string, at: number) => document.querySelectorAll<HTMLElement>(selector)[at]?.focus();
 
-  /** Puts a text at the step that the preview shows, among `others`, and returns its index. */
-  function place(text: string, others: Caption[], changed: Partial<Annotations> = {}): number {
+  /** Puts a text at the step that the preview shows, and returns its index. `insert` gives all captions with it. */
+  function place(text: string, insert: (caption: Caption) => Caption[], changed: Partial<Annotations> = {}): number {
     const { step, timeMs } = preview.pause(captions);
     const caption = { timeMs, ...(step !== undefined && { step: Math.min(step, annotations.until ?? step) }), text };
-    const all = [...others, caption].sort(byPosition);
+    const all = insert(caption);
     set({ ...changed, captions: all });
     preview.showCaption(caption);
     return all.indexOf(caption);
   }
 
+  const among = (others: Caption[]) => (caption: Caption) => [...others, caption].sort(byPosition);
+
   function add(): void {
     const shown = preview.pause(captions);
     const at = captions.findIndex((one) => byPosition(one, shown) === 0);
-    focus('[name="caption-text"]', at < 0 ? place('', captions) : at);
+    focus('[name="caption-text"]', at < 0 ? place('', among(captions)) : at);
   }
 
   function edit(at: number, caption: Caption): void {
@@ -42,7 +44,11 @@ export function annotationFields({ t, choices: { annotations }, preview, change 
     return html`
       <div class="caption-row" role="group" aria-label=${text}>
         <button type="button" class="small" title=${t.moveHint} ?disabled=${!preview.loaded}
-          @click=${() => focus(MOVE, place(text, captions, others))}>${t.place}</button>
+          @click=${() =>
+            focus(
+              MOVE,
+              place(text, (caption) => withPlaced(captions, caption), others),
+            )}>${t.place}</button>
         <span>${text}</span>
         <button type="button" class="ghost" aria-label=${t.remove} @click=${() => set(others)}>×</button>
       </div>`;
@@ -55,11 +61,11 @@ export function annotationFields({ t, choices: { annotations }, preview, change 
         <div class="caption-time">
           <span class="quiet">${time}</span>
           <button type="button" class="small" data-do="move-caption" title=${t.moveHint} aria-label=${t.moveCaption(time)} ?disabled=${!preview.loaded}
-            @click=${() => focus(MOVE, place(caption.text, captions.toSpliced(at, 1)))}>${t.move}</button>
+            @click=${() => focus(MOVE, place(caption.text, among(captions.toSpliced(at, 1))))}>${t.move}</button>
         </div>
         <textarea name="caption-text" rows="2" maxlength=${MAX_LENGTH} aria-label=${t.captionAt(time)} .value=${live(caption.text)}
           @focus=${() => preview.showCaption(caption)}
-          @input=${(event: Event) => edit(at, { ...caption, text: textOf(event) })}></textarea>
+          @input=${(event: Event) => edit(at, { ...caption, isGenerated: false, text: textOf(event) })}></textarea>
         <button type="button" class="ghost" data-do="remove-caption" aria-label=${t.removeCaption(time)}
           @click=${() => set({ captions: captions.toSpliced(at, 1) })}>×</button>
       </div>`;

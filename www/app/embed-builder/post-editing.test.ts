@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Cluster } from '../../src/engine.js';
 import { momentAt } from '../../src/model/story.js';
+import { withPlaced } from '../../src/posts/annotations.js';
 import type { Source } from '../../src/state/source.js';
 import { buildStory, captionMoments, pacedRun } from '../../src/state/story/story.js';
 import { markOutdatedSteps } from '../../src/state/story/story-pictures.js';
@@ -133,6 +134,15 @@ test('a typed caption is listed as unplaced where the run differs, until the use
     title: 'Mine',
     unplaced: ['Calm.', 'Boom.'],
   });
+});
+
+test('an address says which captions are generated, and a placed text replaces only those', async () => {
+  const { captions } = (await post(await sandbox())).annotations;
+  const [first] = captions;
+  const placed = { step: first?.step ?? 0, timeMs: first?.timeMs ?? 0, text: 'Mine.' };
+  expect(withPlaced(captions, placed)).toEqual([placed, ...captions.slice(1)]);
+  const edited = at(`#v1:AAAA&caption=${placed.timeMs}ms-step${placed.step}+Edited.&generated=x.0.2`).annotations;
+  expect(withPlaced(edited.captions, placed).map(({ text }) => text)).toEqual(['Edited.', 'Mine.']);
 });
 
 test('the texts of a draft whose run is damaged are listed', async () => {

@@ -6,6 +6,8 @@ export interface Caption {
   step?: number;
   /** It takes the place of the script's caption with this number, and so keeps that line's timing. */
   replaces?: number;
+  /** The page wrote it, and the user has neither edited nor moved it. */
+  isGenerated?: boolean;
   text: string;
 }
 
@@ -29,3 +31,7 @@ export const byPosition = (a: Omit<Caption, 'text'>, b: Omit<Caption, 'text'>): 
 
 export const isBlank = ({ title, captions }: Annotations): boolean =>
   [title, ...captions.map(({ text }) => text)].every((text) => text.trim() === '');
+
+/** Places a caption of the user. It replaces a generated one at its step, and stands after any other. */
+export const withPlaced = (captions: readonly Caption[], placed: Caption): Caption[] =>
+  [...captions.filter((one) => !(one.isGenerated && byPosition(one, placed) === 0)), placed].sort(byPosition);

@@ -37,7 +37,7 @@ export function annotateRun(run: Cluster, t: Strings): { annotations: Annotation
     .map(({ step, timeMs, number, text }) => ({ step, timeMs, replaces: number, text: inLanguage(text) }));
   const annotations = {
     title: script.length === 0 || lessonFor(run) || DEFAULT_TITLE.test(title.en) ? '' : inLanguage(title),
-    captions: [...own, ...captions].sort(byPosition),
+    captions: [...own, ...captions.map((one) => ({ ...one, isGenerated: true }))].sort(byPosition),
     unplaced: written.slice(own.length),
     until,
     isComplete,
