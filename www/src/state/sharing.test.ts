@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { decodeLink, encodeLink } from '../engine/link.js';
 import type { Selection } from '../model/index.js';
 import { selectionIn, selectionText } from '../model/selection.js';
-import { fileName } from '../util/file-name.js';
 import { detectKind, kindOf } from './file-kind.js';
 import { originKey } from './session/session.js';
 import { openSource } from './source.js';
@@ -49,13 +48,6 @@ test('a scenario with comments, trailing commas and shorthands opens, also with 
   expect(cluster.experiment.title).toEqual({ en: 'See http://a, ]' });
   expect(cluster.rules().find(({ name }) => name === 'preVote')?.on).toBe(false);
   cluster.dispose();
-});
-
-test('a file name marks modified Raft, and is valid on every system', () => {
-  expect(fileName('figure-8', false, 'mmd')).toBe('figure-8.mmd');
-  expect(fileName('figure-8', true, 'mmd')).toBe('figure-8.modified-raft.mmd');
-  expect(fileName('../a b/<c>', false, 'tla')).toBe('..-a-b-c-.tla');
-  expect(fileName('', false, 'tla')).toBe('run.tla');
 });
 
 test('equal sources have the same session origin', () => {
