@@ -2,6 +2,7 @@
 
 import type { FigureAttributes } from '../record-figure.js';
 import { withoutButtons } from '../text-form/buttons.js';
+import { openQuotes } from '../text-form/open-quotes.js';
 import { ignoredAllow } from '../text-form/option-lines.js';
 import { parse } from '../text-form/parse.js';
 import type { Script } from '../text-form/script.js';
@@ -29,7 +30,7 @@ export async function figureWarnings(
   const given = text === written || srcText !== undefined ? attributes : { ...attributes, source: text };
   // Whoever runs the figure reports its error.
   const found = runs ? await runWarnings(given, srcText, script).catch(() => []) : [];
-  return [...(script ? [...(script.warnings ?? []), ...warnings, ...unread] : []), ...found];
+  return [...(script ? [...(script.warnings ?? []), ...openQuotes(text), ...warnings, ...unread] : []), ...found];
 }
 
 /** The warnings of a text, each in the form `post.md:12: warning: …`. Without a file, the place is `line 12`. */
