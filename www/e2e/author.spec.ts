@@ -195,7 +195,7 @@ test('the link and the HTML hold the same scenario; the HTML can name a file ins
   await el('[data-do="copy-scenario-embed"]').click();
   await expect.poll(notice).toBe('HTML copied.');
   const html = await page.evaluate(() => navigator.clipboard.readText());
-  expect(html).toMatch(/<script type="module" src="http[^"]*\/raft-playground\.js"><\/script>\n/);
+  expect(html).toMatch(/<script data-cfasync="false" type="module" src="http[^"]*\/raft-playground\.js"><\/script>\n/);
   const { text } = await save();
   await el('select[name="from"]').selectOption('file');
   await el('select[name="controls"]').selectOption('full');

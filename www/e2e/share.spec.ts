@@ -294,10 +294,10 @@ test('the embed code shows the same run in another page', async () => {
   await open();
   const html = await element.locator('.share-sheet textarea').inputValue();
   expect(html).toMatch(
-    /^<script type="module" src="http.*\/raft-playground\.js"><\/script>\n<raft-playground src="#v1:/,
+    /^<script data-cfasync="false" type="module" src="http.*\/raft-playground\.js"><\/script>\n<raft-playground src="#v1:/,
   );
   const { hash } = await position(element);
-  const src = /<script type="module" src="([^"]+)"/.exec(html)?.[1] ?? '';
+  const src = /<script [^>]*src="([^"]+)"/.exec(html)?.[1] ?? '';
   const response = await page.request.get(src);
   expect(response.ok()).toBe(true);
   const other = await page.context().newPage();

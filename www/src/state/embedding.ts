@@ -4,7 +4,7 @@ import { MAX_HASH } from '../engine/link.js';
 export function embedHtml(src: string, controls: 'full' | 'mini', home: URL | null): string {
   const script = scriptUrl(home);
   const shown = controls === 'full' ? 'controls' : 'show="ring logs caption"';
-  return `<script type="module" src="${escapeAttribute(script)}"></script>\n<raft-playground src="${escapeAttribute(src)}" ${shown}></raft-playground>`;
+  return `<script data-cfasync="false" type="module" src="${escapeAttribute(script)}"></script>\n<raft-playground src="${escapeAttribute(src)}" ${shown}></raft-playground>`;
 }
 
 /**
