@@ -6,12 +6,13 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'acorn';
 import { full } from 'acorn-walk';
-import type { Locator, Page } from 'playwright-core';
+import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { dist } from '../../tools/scripts/build/paths.mjs';
 import { linkChunks } from '../app/embed-builder/html-file/chunks.js';
 import type { PartList } from '../src/bake/package-files.js';
 import type { RaftPlayground } from '../src/raft-playground.js';
+import { escapeAttribute } from '../src/state/embedding.js';
 import { faults } from './axe.js';
 import { ready } from './element.js';
 import { useBlog } from './foreign.js';
@@ -175,6 +176,143 @@ test("the dialog's iframe takes the figure's height; a sandboxed one fits it, or
   }
   expect(heights[0]).toBeGreaterThan(400);
   expect(heights[1]).toBe(400);
+});
+
+/** Opens a post with `html` in a frame of its origin. */
+async function inPost(html: string, before = '', visit: VisitOptions = {}) {
+  const url = blog.publish(`${before}<iframe src="figure.html" width="100%"></iframe>`, { 'figure.html': html });
+  const { page } = await site.visit(url, { reducedMotion: 'reduce', ...visit });
+  return { page, figure: page.frameLocator('iframe').locator('raft-playground') };
+}
+
+/** The theme that is drawn, whichever rule chose it. */
+const themeOf = (figure: Locator) =>
+  figure.locator('[part~="playground"]').evaluate((node) => {
+    const [red] = getComputedStyle(node).backgroundColor.match(/\d+/) ?? [];
+    return Number(red) < 128 ? 'dark' : 'light';
+  });
+
+test('without a chosen theme, the file follows a post of its origin and its switch', async () => {
+  const html = await download(await builder({ script: TEXT }, { colorScheme: 'dark' }));
+  const styles = `<style>
+    .colours { background: #111; color: #eee }
+    .scheme { color-scheme: dark }
+    @media (prefers-color-scheme: dark) { body { background: #111; color: #eee } }
+  </style>`;
+  const { page, figure } = await inPost(html, styles, { colorScheme: 'light' });
+  await caption(figure, 'Elected.');
+  for (const name of ['', 'colours', '', 'scheme', '']) {
+    await page.evaluate((value) => document.documentElement.setAttribute('class', value), name);
+    await expect.poll(() => themeOf(figure)).toBe(name ? 'dark' : 'light');
+  }
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await expect.poll(() => themeOf(figure)).toBe('dark');
+
+  await page.emulateMedia({ colorScheme: 'light' });
+  await page.goto(blog.publish('<iframe src="figure.html" sandbox="allow-scripts"></iframe>', { 'figure.html': html }));
+  await caption(figure, 'Elected.');
+  await expect.poll(() => themeOf(figure)).toBe('dark');
+});
+
+test('a chosen theme stays in a post of the other theme', async () => {
+  const html = await download(await builder({ script: `theme light\n${TEXT}` }));
+  const { figure } = await inPost(html, '<style>html { color-scheme: dark }</style>');
+  await caption(figure, 'Elected.');
+  await expect.poll(() => themeOf(figure)).toBe('light');
+});
+
+test('the file plays under another charset, and without its line breaks', async () => {
+  const text = 'It’s 当选 🔥.';
+  const html = await download(await builder({ script: `title ${text}\n${TEXT.replace('Elected.', text)}` }));
+  expect(html).not.toMatch(/[^\0-\x7f]/);
+  for (const [code] of html.matchAll(/<(style|script)\b.*?<\/\1>/gs)) expect(code).not.toContain('&#');
+  expect(html).toContain('<script data-cfasync="false" type="module">');
+
+  const { page } = await site.visit('about:blank', { reducedMotion: 'reduce' });
+  await page.route('**/post.html', (route) =>
+    route.fulfill({ contentType: 'text/html; charset=iso-8859-1', body: html }),
+  );
+  await page.goto(blog.publish(''));
+  await caption(page.locator('raft-playground'), text);
+  await expect(page.title()).resolves.toBe(text);
+
+  await page.unrouteAll();
+  await page.goto(blog.publish(`<iframe srcdoc="${escapeAttribute(html.replaceAll('\n', ''))}"></iframe>`));
+  await caption(page.frameLocator('iframe').locator('raft-playground'), text);
+});
+
+test('an edited file plays if it can, and otherwise says where to edit it', async () => {
+  const html = await download(await builder({ script: TEXT }));
+  const edits = [
+    html.replaceAll('Elected.', 'Chosen.'),
+    html.replace('<raft-playground ', '<raft-playground show="metrics" '),
+  ];
+  for (const edited of edits) {
+    const { page, figure } = await open(edited);
+    await page
+      .getByRole('alert')
+      .filter({ hasText: /its file was changed.*Embed page/ })
+      .waitFor();
+    await figure.locator('.raft-poster svg').first().waitFor();
+    await expect.poll(() => page.getByRole('alert').count()).toBe(1);
+  }
+  const { page, figure } = await open(html.replace('<raft-playground ', '<raft-playground loop '));
+  await caption(figure, 'Elected.');
+  await expect.poll(() => page.getByRole('alert').count()).toBe(0);
+});
+
+test('an unchanged file that fails does not blame an edit', async () => {
+  const html = await download(await builder({ script: `title Ça va\nshow metrics caption\n${TEXT}` }));
+  const { page } = await open(`${html}<script>delete globalThis.WebAssembly</script>`);
+  await page.getByRole('alert').first().waitFor();
+  await expect.poll(() => page.getByText('its file was changed').count()).toBe(0);
+});
+
+test('files that are pasted into one page all play, and leave its layout alone', async () => {
+  const files: string[] = [];
+  for (const line of ['', 'show sequence caption', 'allow crash'])
+    files.push(await download(await builder({ script: `${line}\n${TEXT}` })));
+  const post = (body: string) => `<style>body { max-width: none !important }</style><h1>Three figures</h1>${body}`;
+  const layoutOf = (page: Page) =>
+    page.evaluate(() =>
+      [document.documentElement, document.body].map((node) => {
+        const { width, margin, padding, font, colorScheme } = getComputedStyle(node);
+        return { width, margin, padding, font, colorScheme };
+      }),
+    );
+  const { page } = await site.visit(blog.publish(post('')), { reducedMotion: 'reduce' });
+  const layout = await layoutOf(page);
+  const allPlay = async (root: Page | FrameLocator) => {
+    for (const at of files.keys()) {
+      const figure = root.locator('iframe').nth(at).contentFrame().locator('raft-playground');
+      await root.locator('iframe').nth(at).scrollIntoViewIfNeeded();
+      await caption(figure, 'Elected.');
+      await expect.poll(() => figure.evaluate((node) => Math.abs(innerHeight - node.clientHeight))).toBeLessThan(2);
+    }
+  };
+
+  await page.goto(blog.publish(post(files.join('\n'))));
+  await allPlay(page);
+  await expect(layoutOf(page)).resolves.toEqual(layout);
+  await expect.poll(() => page.locator('meta[name=raft-playground-engine]').count()).toBe(0);
+  const playable = page.locator('iframe').last().contentFrame().locator('raft-playground');
+  await playable.locator('.ring [data-server="2"]').click();
+  await caption(playable, 'You crashed S2.');
+
+  // A notebook adds each output later, and often inside a sandbox.
+  const notebook = '<iframe src="cells.html" sandbox="allow-scripts" width="100%" height="600"></iframe>';
+  await page.goto(blog.publish(notebook, { 'cells.html': '<!doctype html><main></main>' }));
+  const cells = page.locator('iframe').contentFrame();
+  for (const html of files)
+    await cells.locator('main').evaluate((node, output) => {
+      node.append(document.createRange().createContextualFragment(output));
+    }, html);
+  await allPlay(cells);
+
+  const withoutScripts = files.join('').replace(/<script.*?<\/script>/gs, '');
+  await page.goto(blog.publish(post(withoutScripts)));
+  await expect.poll(() => page.locator('.raft-poster').filter({ visible: true }).count()).toBe(3);
+  await expect(layoutOf(page)).resolves.toEqual(layout);
 });
 
 test('missing parts and a foreign file get a message, and the work stays', async () => {

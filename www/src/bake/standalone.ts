@@ -13,6 +13,8 @@ import { startTag } from './tags.js';
 export interface StandaloneFigure {
   /** The element, with its poster and its recording. */
   html: string;
+  /** Those of the element. */
+  attributes: Attributes;
   styles: string;
   parts: Part[];
 }
@@ -37,6 +39,7 @@ export async function bakeStandalone(
     const attributes = { ...given, ...size, recorded: await toDataUrl(recording), baked: '' };
     return {
       html: element(attributes, poster),
+      attributes,
       styles: styleSheet([{ attributes, html: poster }]),
       parts: engine ? ['engine'] : parts,
     };
@@ -44,6 +47,7 @@ export async function bakeStandalone(
     if (!(error instanceof NeedsEngine || Object(error).reason === 'recordedRunTooLarge')) throw error;
     // With the attribute, the element would ask for the package's recording.
     const { recorded: _, ...attributes } = given;
-    return { html: element(attributes, startTag('img', image)), styles: 'img{max-width:100%}', parts: ['engine'] };
+    const html = element(attributes, startTag('img', image));
+    return { html, attributes, styles: 'raft-playground>img{max-width:100%}', parts: ['engine'] };
   }
 }

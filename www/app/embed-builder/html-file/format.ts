@@ -1,5 +1,7 @@
 // What lets the Embed page reopen a figure's HTML file. This is stored data: see docs/compatibility.md.
 
+import { readText } from '../../../src/util/decode.js';
+
 const VERSION = 1;
 export const MAX_BYTES = 16 * 1024 * 1024;
 
@@ -24,28 +26,33 @@ export class FigureFileError extends Error {
   }
 }
 
-/** `address` is the Embed page's hash. It is percent-encoded once more, so that reading it needs no HTML parser. */
+/** `address` is the Embed page's hash. It is percent-encoded once more, so it has no markup and no white space. */
 export const sourceTags = (address: string): string => `<meta name="raft-playground-file" content="${VERSION}">
 <meta name="raft-playground-edit" content="${encodeURIComponent(address)}">`;
 
 /**
- * The Embed page's hash in a file. The file is only searched as text.
+ * The Embed page's hash in a file. The file is parsed, and never run. A minifier may have reordered its attributes or
+ * removed its end tags, so all that it needs is the two tags, whole.
  *
  * @throws {FigureFileError}
  */
 export async function addressIn(file: Blob): Promise<string> {
   if (file.size > MAX_BYTES) throw new FigureFileError('tooLarge');
-  const text = await file.text().catch((cause) => {
+  const text = await readText(file).catch((cause) => {
     throw new FigureFileError('unreadable', { cause });
   });
-  // A site's formatter or minifier may have broken the line, or removed the quotes.
-  const meta = (name: string) =>
-    new RegExp(`<meta\\s+name="?raft-playground-${name}"?\\s+content="?([^"\\s>]*)`).exec(text)?.[1];
-  const version = meta('file');
+  // Other files are refused without downloading the parser.
+  if (!text.includes('raft-playground-file')) throw new FigureFileError('notOurs');
+  const { metaTagsIn } = await import('./meta-tags.js').catch((cause) => {
+    throw new FigureFileError('missingParts', { cause });
+  });
+  const tags = metaTagsIn(text);
+  const version = tags.get('raft-playground-file');
   if (version === undefined) throw new FigureFileError('notOurs');
   if (Number(version) > VERSION) throw new FigureFileError('newer');
-  const address = meta('edit');
-  if (!address?.startsWith('%23') || !text.includes('</html>')) throw new FigureFileError('cutShort');
+  // An editor may have wrapped the line.
+  const address = tags.get('raft-playground-edit')?.replace(/\s/g, '');
+  if (!address?.startsWith('%23')) throw new FigureFileError('cutShort');
   try {
     return decodeURIComponent(address);
   } catch (cause) {

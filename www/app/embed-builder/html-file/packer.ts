@@ -2,13 +2,29 @@
 
 import type { PartList } from '../../../src/bake/package-files.js';
 import type { StandaloneFigure } from '../../../src/bake/standalone.js';
+import { startTag } from '../../../src/bake/tags.js';
+import type { Attributes } from '../../../src/markdown/markup.js';
 import { recordFigure } from '../../../src/record-figure.js';
 import { escapeAttribute } from '../../../src/state/embedding.js';
+import { hashOf } from '../../../src/util/hash.js';
+import { type Language, languageIn } from '../../../src/util/language.js';
 import type { Figure } from '../../embed/figure.js';
 import type { Appearance } from '../appearance.js';
 import { type Bytes, linkChunks } from './chunks.js';
 import { FigureFileError, MAX_BYTES, sourceTags } from './format.js';
 import runtime from './runtime.js?raw';
+
+/** What a file says if its figure fails after an edit. */
+const CHANGED: Record<Language, string> = {
+  en: 'This figure cannot play, because its file was changed. To edit it, drop the file on the Embed page of the Raft playground, and download it again.',
+  zh: '文件被改动过，这张图无法播放。如需修改，请把文件拖到 Raft 演示台的“嵌入”页面，改好后重新下载。',
+};
+
+/** Matches only while the file is a document of its own, and not pasted into a page. */
+const OWN_HEAD = 'head:has(>meta[name=raft-playground-file])';
+
+/** Some hosts remove line breaks, after which a `//` comment would swallow the rest. */
+const SCRIPT = runtime.replace(/^ *(\/\/.*|\/\*.*\*\/)$/gm, '').replace(/\s*\n\s*/g, ' ');
 
 export interface FileContent {
   figure: Figure;
@@ -48,7 +64,7 @@ export async function packFigure(content: FileContent): Promise<Blob> {
   ]).catch(missing);
   const { modules, binaries } = linkChunks(files);
   const data = await Promise.all(Object.entries({ modules: JSON.stringify(modules), ...binaries }).map(dataTag));
-  const file = new Blob([documentOf(content, baked, data, licences)], { type: 'text/html' });
+  const file = new Blob([inAscii(documentOf(content, baked, data, licences))], { type: 'text/html' });
   if (file.size > MAX_BYTES) throw new FigureFileError('tooLarge');
   return file;
 }
@@ -78,32 +94,60 @@ async function dataTag([name, content]: [string, string | Bytes]): Promise<strin
   return `<script type="text/plain" data-file="${name}">${base64}</script>`;
 }
 
+/**
+ * A host may declare another charset, which wins over the file's. The script and the styles, where a reference would not work,
+ * are ASCII already. U+0080 to U+009F stay, because HTML reads references to them as Windows-1252.
+ */
+const inAscii = (html: string): string => html.replace(/[^\0-\x9f]/gu, (letter) => `&#${letter.codePointAt(0)};`);
+
+/** runtime.js computes the same from the element, to tell whether the file was edited. */
+const checksumOf = (attributes: Attributes): string =>
+  hashOf(
+    Object.entries(attributes)
+      .map(([name, value]) => `${name}=${value}`)
+      .sort()
+      .join(),
+  );
+
+/** All that the figure needs is in one box, which runtime.js can move into a frame. */
 function documentOf(
-  { appearance: { lang, theme }, title, address }: FileContent,
-  { html, styles, parts }: StandaloneFigure,
+  { figure, appearance: { lang, theme }, title, address }: FileContent,
+  { html, attributes, styles, parts }: StandaloneFigure,
   data: string[],
   licences: string,
 ): string {
+  const box = startTag('div', {
+    class: 'raft-file',
+    lang,
+    'data-title': title,
+    'data-checksum': checksumOf(attributes),
+    'data-changed': CHANGED[languageIn(lang)],
+    ...(!parts.includes('engine') && { 'data-engine': 'none' }),
+    ...(!figure.attributes.theme && { 'data-follow-post': '' }),
+  });
   return `<!doctype html>
 <html lang="${escapeAttribute(lang)}">
 <head>
 <meta charset="utf-8">
+<!-- The figure plays a recording, so do not edit its captions here. Drop this file on the Embed page of the Raft playground. -->
 ${sourceTags(address)}
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escapeAttribute(title)}</title>
 <link rel="icon" href="data:,">
-${parts.includes('engine') ? '' : '<meta name="raft-playground-engine" content="none">'}
-<style>${styles}
-:root{color-scheme:${/^(light|dark)$/.test(theme) ? theme : 'light dark'};font:16px/1.5 system-ui,sans-serif}
-body{margin:0 auto;padding:8px;max-width:680px}
-body.framed{padding:0;max-width:none}
-body>raft-playground[loading]{margin:0}
-raft-playground::part(playground){box-shadow:none}</style>
 </head>
 <body>
+${box}
+<style>${styles}
+:root:has(>head>meta[name=raft-playground-file]){color-scheme:${/^(light|dark)$/.test(theme) ? theme : 'light dark'};font:16px/1.5 system-ui,sans-serif}
+${OWN_HEAD}+body{margin:0 auto;padding:8px;max-width:680px}
+${OWN_HEAD}+body.framed{padding:0;max-width:none}
+.raft-file>p{margin:0;padding:8px 14px;font-size:14px}
+.raft-file>raft-playground[loading]{margin:0}
+.raft-file>raft-playground::part(playground){box-shadow:none}</style>
 ${html}
 ${data.join('\n')}
-<script type="module">${runtime}</script>
+<script data-cfasync="false" type="module">${SCRIPT}</script>
+</div>
 <template id="licences">
 ${licences.replaceAll('<', '&lt;')}</template>
 </body>
