@@ -32,6 +32,6 @@ export function run(folder, values) {
 If your site serves that folder at ${path}, paste this into a page:
 
   <link rel="stylesheet" href="${path}raft-playground.css">
-  <script type="module" src="${path}raft-playground.js"></script>
+  <script data-cfasync="false" type="module" src="${path}raft-playground.js"></script>
   <raft-playground scenario="figure-8" show="ring logs caption"></raft-playground>`;
 }

@@ -272,14 +272,16 @@ test('files that are pasted into one page all play, and leave its layout alone',
   const files: string[] = [];
   for (const line of ['', 'show sequence caption', 'allow crash'])
     files.push(await download(await builder({ script: `${line}\n${TEXT}` })));
-  const post = (body: string) => `<style>body { max-width: none !important }</style><h1>Three figures</h1>${body}`;
+  const post = (body: string) => `<h1>Three figures</h1>${body}`;
   const layoutOf = (page: Page) =>
-    page.evaluate(() =>
-      [document.documentElement, document.body].map((node) => {
+    page.evaluate(() => {
+      // The blog's own column is as wide as the file's.
+      document.body.removeAttribute('style');
+      return [document.documentElement, document.body].map((node) => {
         const { width, margin, padding, font, colorScheme } = getComputedStyle(node);
         return { width, margin, padding, font, colorScheme };
-      }),
-    );
+      });
+    });
   const { page } = await site.visit(blog.publish(post('')), { reducedMotion: 'reduce' });
   const layout = await layoutOf(page);
   const allPlay = async (root: Page | FrameLocator) => {

@@ -369,6 +369,11 @@ describe('the files of a page', () => {
     expect(sheet).toMatch(/^[ -~]+$/);
   });
 
+  test("Cloudflare's Rocket Loader is told to skip the script", async () => {
+    const { html } = await bake(HEAD + fence(TEXT));
+    expect(html).toContain('<script data-cfasync="false" type="module" src=');
+  });
+
   test("a page that was baked without hints gets them once, unless it loads another copy's script", async () => {
     const options = { path: 'a/index.html', scriptImports: ['assets/one.js', 'assets/two.js'] };
     const hintsOf = ({ document }: Awaited<ReturnType<typeof bake>>) =>

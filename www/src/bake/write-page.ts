@@ -43,8 +43,10 @@ export function writePage(plan: PagePlan, { hasEngine, generated, scriptImports 
   // Nothing else is hinted, because a reader may never scroll to a figure.
   if (script !== 'other' && !plan.hasImportMap)
     for (const name of scriptImports) add(places.head, 'link', { rel: 'modulepreload', href: addresses.of(name) });
+  // Cloudflare's Rocket Loader skips a script that has this before its `src`.
+  const module = { 'data-cfasync': 'false', type: 'module' };
   // A router that swaps in a page, as that of MkDocs Material does, runs only the scripts in its content.
-  if (!script) add(places.script, 'script', { type: 'module', src: addresses.of('raft-playground.js') }, '</script>');
+  if (!script) add(places.script, 'script', { ...module, src: addresses.of('raft-playground.js') }, '</script>');
   for (const { start, end, html, attributes, recording } of baked) {
     const { name, bytes } = recording;
     const recorded = generated.has(name) ? addresses.of(name) : DATA_URL + bytes.toString('base64');
