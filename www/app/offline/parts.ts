@@ -5,7 +5,7 @@ const PARTS = {
   manual: /^docs\//,
   workshop: /^(raft_workshop_bg\.wasm|workshop\.js|assets\/(raft-worker|workshop-glue)-.*)$/,
   editor: /^assets\/(editor-entry|editor-theme|code-editor|text-editor|codemirror)-/,
-  pictures: /^assets\/(picture-renderer|packer)-/,
+  pictures: /^assets\/(picture-renderer|packer|meta-tags)-/,
   film: /^assets\/film-/,
 };
 
