@@ -73,6 +73,7 @@ const COMMON = new RegExp(
     'state/story/(pacing|recorded-story|story|story-player)',
     'recorded/(recorded-run|figure-file)',
     'ui/figure/letters',
+    'util/clipboard',
   ].join('|')})\\.ts$`,
 );
 /** The other words that the application begins with. */

@@ -181,6 +181,12 @@ test('a trap in one cluster: the page says so, offers a report and a fresh one, 
   expect(report.seed).toEqual(expect.any(Number));
   const calls = report.recording.map(([method]) => method);
   expect([calls[0], ...calls.slice(-4)]).toEqual(['fromScenario', 'step', 'step', 'step', 'step']);
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = async (copied) => void Object.assign(globalThis, { copied });
+  });
+  await broken.getByRole('button', { name: 'Copy the report' }).click();
+  await broken.getByRole('button', { name: 'Copied' }).waitFor();
+  await expect(page.evaluate('JSON.parse(copied)')).resolves.toEqual(report);
 
   await healthy.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.step(5));
   await expect.poll(async () => (await position(healthy)).step).toBe(5);

@@ -1,6 +1,7 @@
 // The code for the figure, with the choices that change only the code.
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { copyText } from '../../src/util/clipboard.js';
 import { download } from '../../src/util/download.js';
 import { fileName } from '../../src/util/file-name.js';
 import type { Language } from '../../src/util/language.js';
@@ -77,13 +78,9 @@ export function outputView({
       : '';
 
   async function copy(): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(code);
-      change({ notice: 'copied' });
-    } catch {
-      document.querySelector<HTMLTextAreaElement>('#code')?.select();
-      change({ notice: 'notCopied' });
-    }
+    const isCopied = await copyText(code);
+    if (!isCopied) document.querySelector<HTMLTextAreaElement>('#code')?.select();
+    change({ notice: isCopied ? 'copied' : 'notCopied' });
   }
   const savePoster = () => download(new Blob([loaded?.poster ?? ''], { type: 'image/svg+xml' }), posterName);
 

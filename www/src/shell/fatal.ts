@@ -1,6 +1,7 @@
 import { html, render } from 'lit';
 import type { CoreStrings } from '../i18n/index.js';
-import { View, type ViewHost } from '../ui/view.js';
+import { View } from '../ui/view.js';
+import { copyText } from '../util/clipboard.js';
 
 export interface FatalState {
   message: string;
@@ -14,20 +15,13 @@ export interface FatalState {
 
 /** The error card that replaces a run after a fatal error, so that a broken state is never mistaken for Raft's behaviour. */
 export class FatalView extends View<CoreStrings> {
-  #report = '';
-
-  constructor(host: ViewHost<CoreStrings>) {
-    super(host);
-    this.root.addEventListener('click', (event) => {
-      const button = event.target instanceof Element ? event.target.closest<HTMLElement>('[data-do]') : null;
-      if (button?.dataset.do === 'fresh') this.emit('reset');
-      if (button?.dataset.do === 'copy') void this.#copy(button);
-    });
-  }
-
   update({ message, report, kind, canRetry }: FatalState): void {
     const { t, id } = this;
-    this.#report = report;
+    const copy = async ({ target }: Event) => {
+      if (await copyText(report)) (target as HTMLElement).textContent = t.copied;
+      // Without permission for the clipboard the user can still copy by hand.
+      else this.root.querySelector('textarea')?.select();
+    };
     render(
       html`
         <div class="fatal-card ${kind} ${canRetry ? 'retry' : ''}" role="alert">
@@ -41,22 +35,12 @@ export class FatalView extends View<CoreStrings> {
               : ''
           }
           <div class="buttons">
-            <button type="button" class="primary" data-do="fresh" title=${message}>${kind === 'panic' ? t.freshInstance : t.tryAgain}</button>
-            ${report ? html`<button type="button" data-do="copy">${t.copyReport}</button>` : ''}
+            <button type="button" class="primary" data-do="fresh" title=${message} @click=${() => this.emit('reset')}>${kind === 'panic' ? t.freshInstance : t.tryAgain}</button>
+            ${report ? html`<button type="button" @click=${copy}>${t.copyReport}</button>` : ''}
           </div>
         </div>
       `,
       this.root,
     );
-  }
-
-  async #copy(button: HTMLElement): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(this.#report);
-      button.textContent = this.t.copied;
-    } catch {
-      // Without permission for the clipboard the user can still copy by hand.
-      this.root.querySelector('textarea')?.select();
-    }
   }
 }
