@@ -33,6 +33,12 @@ export interface Embedding {
 /** The attributes that a fenced block has no line for. */
 const NOT_IN_FENCES = ['src', 'servers', 'seed', 'preset'];
 
+/** Cloudflare's Rocket Loader skips a script that has this before its `src`. */
+const NO_ROCKET_LOADER = { 'data-cfasync': 'false' };
+
+/** Line breaks, and the braces of `{{`, `{%`, `{#` and `#}`, which Liquid, Nunjucks, Hugo and Vue read even inside an attribute. */
+const NOT_TEXT = /\n|\{(?=[{%#])|(?<=#)\}/g;
+
 export function snippet(format: Format, embedding: Embedding): string {
   return { html, iframe, markdown, image }[format](embedding);
 }
@@ -63,7 +69,7 @@ function iframe(embedding: Embedding): string {
   const colours = appearance && !figure.attributes.theme ? { theme: appearance.theme, [FOLLOW_PAGE]: '' } : {};
   return [
     frameTag(pageOf(embedding, colours), title, height),
-    `${tag('script', { async: '', src: `${site}embed-resize.js` })}</script>`,
+    `${tag('script', { ...NO_ROCKET_LOADER, async: '', src: `${site}embed-resize.js` })}</script>`,
   ].join('\n');
 }
 
@@ -106,16 +112,17 @@ function pageOf({ site, figure, recorded, appearance }: Embedding, options: Reco
 }
 
 const scriptTag = (site: string): string =>
-  `${tag('script', { type: 'module', src: `${site}raft-playground.js` })}</script>`;
+  `${tag('script', { ...NO_ROCKET_LOADER, type: 'module', src: `${site}raft-playground.js` })}</script>`;
 
 /** MDX needs the slash. */
 const voidTag = (name: string, attributes: Record<string, string>): string =>
   tag(name, attributes).replace(/>$/, ' />');
 
+const asText = (value: string): string =>
+  escapeAttribute(value.replaceAll('\r\n', '\n')).replace(NOT_TEXT, (character) => `&#${character.charCodeAt(0)};`);
+
 /** It stays on one line, because Markdown ends a block of HTML at an empty one. */
 function tag(name: string, attributes: Record<string, string>): string {
-  const written = Object.entries(attributes).map(([key, value]) =>
-    value === '' ? key : `${key}="${escapeAttribute(value).replace(/\r?\n/g, '&#10;')}"`,
-  );
+  const written = Object.entries(attributes).map(([key, value]) => (value === '' ? key : `${key}="${asText(value)}"`));
   return `<${[name, ...written].join(' ')}>`;
 }
