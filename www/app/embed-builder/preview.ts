@@ -12,6 +12,7 @@ import { createFigure, type Figure } from '../embed/figure.js';
 import { type AllowRefusal, refusalOf } from './allow-fields.js';
 import { stepInRun } from './annotated-scenario.js';
 import type { BuiltFigure } from './choices.js';
+import { fitAboveBar } from './fit-preview.js';
 import { recordingOf } from './recording.js';
 import { type Problem, problemsOf } from './text/problems.js';
 
@@ -51,6 +52,7 @@ export class Preview {
   problems: Problem[] = [];
   readonly #onChange: () => void;
   #element: RaftPlayground | null = null;
+  #hasOwnHeight = false;
   /** Counts the calls of `show`: the latest one wins. */
   #request = 0;
   /** The line of the text that holds the cursor. It is 0 until `follow` is called for the latest figure. */
@@ -61,6 +63,9 @@ export class Preview {
   constructor(onChange: () => void) {
     this.#onChange = onChange;
     this.box.className = 'preview-box';
+    addEventListener('resize', () => this.#fit());
+    // What stands above the preview can change its height.
+    new ResizeObserver(() => requestAnimationFrame(() => this.#fit())).observe(document.body);
   }
 
   /** Shows the figure that `make` resolves to. */
@@ -89,6 +94,8 @@ export class Preview {
       this.figure = figure;
       this.loaded = loaded;
       element?.classList.remove('loading');
+      this.#hasOwnHeight = Boolean(element?.hasAttribute('height'));
+      this.#fit();
       if (element) exposeAsRaft(element);
       // A figure that is sent to the moment at which it opens no longer offers Start.
       if (moment !== undefined && moment !== loaded?.opening) await element?.goTo(moment);
@@ -146,6 +153,10 @@ export class Preview {
     const number = Number(this.now());
     const step = stepInRun(cluster?.frame().header.step ?? 0, this.loaded?.moments ?? [], this.figure?.addedCaptions);
     return captions.find((one) => numberOf(one, this.loaded) === number) ?? { step, timeMs: this.#timeMs() ?? 0 };
+  }
+
+  #fit(): void {
+    if (this.#element && !this.#hasOwnHeight) fitAboveBar(this.#element);
   }
 
   #timeMs(): number | undefined {
