@@ -1,0 +1,46 @@
+// The steps for each blog, from the table that the Embed page shows after a download.
+
+import { runnerImport } from 'vite';
+import { at } from '../../build/paths.mjs';
+import { table } from './table.mjs';
+
+const FILE = { name: 'failover.html', title: 'Failover', height: 460 };
+
+const WORDS = {
+  en: {
+    address: '**The site’s path.** ',
+    tried: 'Tried versions',
+    head: ['Generator', 'Versions'],
+    method:
+      'The steps were followed in these generators, under the path `/blog/`, and checked in Chromium. The figure played in the post, on a home page that repeats it, and after following a link between them. Ghost and WordPress were not tried.',
+  },
+  zh: {
+    address: '**网站的子路径**：',
+    tried: '验证过的版本',
+    head: ['生成器', '版本'],
+    method:
+      '以上步骤在下列生成器中验证过：网站位于子路径 `/blog/`，浏览器为 Chromium。图在文章页、重复显示该文章的首页，以及站内跳转之后都能播放。Ghost 和 WordPress 没有验证。',
+  },
+};
+
+/** @param {'en' | 'zh'} language */
+export async function blogsReference(language) {
+  /** @type {{ module: typeof import('../../../../www/app/embed-builder/html-file/blogs.js') }} */
+  const { module } = await runnerImport(at('www/app/embed-builder/html-file/blogs.ts'), { logLevel: 'error' });
+  const { BLOGS, stepsFor } = module;
+  const words = WORDS[language];
+  const blogs = Object.values(BLOGS);
+  const sections = blogs.flatMap((blog) => {
+    const origin = blog.publish ? '' : 'https://example.org';
+    const steps = stepsFor(blog, FILE, { kind: 'folder', origin, path: '/blog/' }).map(
+      ({ text, code, syntax = 'html' }, index) => {
+        const block = code ? `\n\n\`\`\`${syntax}\n${code}\n\`\`\`` : '';
+        return `${index + 1}. ${text[language]}${block}`.replaceAll('\n', '\n   ');
+      },
+    );
+    const about = (blog.publish ? words.address : '') + blog.aboutAddress[language];
+    return [`## ${blog.name[language]}`, about, ...steps];
+  });
+  const tried = blogs.flatMap(({ name, tried }) => (tried ? [[name[language], tried]] : []));
+  return [...sections, `## ${words.tried}`, words.method, table(words.head, tried)].join('\n\n');
+}
