@@ -25,7 +25,7 @@ afterAll(async () => (await launched)?.browser.close());
 /** Serves a folder for the rest of the test, as a static host or a CDN does. */
 export async function serve(folder: string): Promise<string> {
   const server = createServer({ keepAliveTimeout: 0 }, async ({ url = '/' }, response) => {
-    const path = new URL(url, 'http://localhost').pathname.replace(/\/$/, '/index.html');
+    const path = decodeURI(new URL(url, 'http://localhost').pathname).replace(/\/$/, '/index.html');
     const content = await readFile(join(folder, path)).catch(() => undefined);
     const headers = { 'Content-Type': TYPES[extname(path)] ?? 'text/plain', 'Access-Control-Allow-Origin': '*' };
     response.writeHead(content ? 200 : 404, headers).end(content);

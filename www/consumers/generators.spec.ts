@@ -1,15 +1,14 @@
 // Real site generators, set up with the code blocks of docs/generators.md.
 
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import { aptInstall, canInstall } from '../../tools/scripts/build/apt.mjs';
 import { at } from '../../tools/scripts/build/paths.mjs';
 import { ask } from '../../tools/scripts/build/run.mjs';
 import { blocksOf } from '../../tools/scripts/docs/source.mjs';
 import { expectBakedPostToWork, showFigures } from './baked.js';
 import { serve, visit } from './browser.js';
+import { need, titled, withMkDocs, write } from './generator-setup.js';
 import { expectPostToPlay } from './posts.js';
 import { Project } from './project.js';
 
@@ -30,30 +29,6 @@ function recipe(heading: string): string[] {
 const BAKED_POST = await readFile(at('www/consumers/apps/baked/post.md'), 'utf8');
 
 const post = (away: string): string => `${recipe('A post')[0]}\nThe rest of the post. [Away](${away})\n`;
-const titled = (title: string, text: string): string => `---\ntitle: ${title}\n---\n\n${text}`;
-
-async function write(project: Project, files: Record<string, string | undefined>): Promise<void> {
-  for (const [name, text = ''] of Object.entries(files)) {
-    await mkdir(dirname(project.at(name)), { recursive: true });
-    await writeFile(project.at(name), text);
-  }
-}
-
-/** Installs a Debian package unless this command works already. */
-async function need(debian: string, program: string, ...args: string[]): Promise<void> {
-  if (ask(program, args) !== undefined) return;
-  if (!canInstall()) throw new Error(`this test needs ${debian}: install it`);
-  await aptInstall([debian]);
-}
-
-async function withMkDocs(): Promise<Project> {
-  await need('python3-venv', 'python3', '-c', 'import ensurepip');
-  const project = await Project.with([]);
-  await project.run('python3', ['-m', 'venv', 'venv']);
-  const pinned = ['mkdocs==1.6.1', 'mkdocs-material==9.8.1', 'pymdown-extensions==14.0.1'];
-  await project.run(project.at('venv/bin/pip'), ['install', '--no-compile', ...pinned]);
-  return project;
-}
 
 async function expectLinkToMoveFigure(page: Page): Promise<void> {
   const address = page.url();

@@ -40,7 +40,7 @@ export const NIGHTLY_GROUPS = {
     await buildFor('chromium');
     return vitest('e2e', 'nightly', ['e2e/visitor.spec.ts', ...args]);
   },
-  generators: inConsumers('consumers/generators.spec.ts', 'consumers/plugins.spec.ts'),
+  generators: inConsumers('consumers/generators.spec.ts', 'consumers/plugins.spec.ts', 'consumers/blogs.spec.ts'),
   async go(args) {
     await run('go', ['version']).catch(() => {
       throw new Missing('This group needs Go 1.24 or later: https://go.dev/dl/');
