@@ -122,10 +122,12 @@ impl Configuration {
     /// The largest value that a quorum has reached; in a joint configuration a quorum of both C_old and C_new (§6).
     pub fn reached(&self, rule: QuorumRule, value: impl Fn(NodeId) -> u64) -> u64 {
         let of_set = |voters: &[NodeId]| rule.reached(voters.iter().map(|&id| value(id)));
+        let new_majority = of_set(&self.voters);
         if self.voters_outgoing.is_empty() {
-            return of_set(&self.voters);
+            return new_majority;
         }
-        of_set(&self.voters).min(of_set(&self.voters_outgoing))
+        let old_majority = of_set(&self.voters_outgoing);
+        new_majority.min(old_majority)
     }
 
     /// Whether the members for which `agrees` holds form a quorum.

@@ -113,7 +113,11 @@ impl Node {
 
     /// Continues a membership change once the leader's current configuration is committed.
     pub(super) fn advance_configuration_change(&mut self) {
-        if !self.role().is_leader() || self.log.configuration_index() > self.commit_index {
+        if !self.role().is_leader() {
+            return;
+        }
+        let configuration_index = self.log.configuration_index();
+        if configuration_index > self.commit_index {
             return;
         }
         if self.configuration().is_joint() {

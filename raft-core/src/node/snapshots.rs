@@ -297,16 +297,21 @@ impl Node {
                 == (term, last_included_index, last_included_term)
         };
         // Within a term a leader switches only to newer snapshots, so a chunk of an older one is outdated.
-        if self.incoming.as_ref().is_some_and(|it| it.term == term && it.last_included_index > last_included_index) {
+        let is_outdated =
+            self.incoming.as_ref().is_some_and(|it| it.term == term && it.last_included_index > last_included_index);
+        if is_outdated {
             return None;
         }
-        if !self.incoming.as_ref().is_some_and(is_same) {
+        let continues_transfer = self.incoming.as_ref().is_some_and(is_same);
+        if !continues_transfer {
             self.incoming = Some(Incoming { term, last_included_index, last_included_term, data: Vec::new() });
         }
         let limit = self.options.max_snapshot_bytes;
         let incoming = self.incoming.as_mut()?;
-        let is_next = offset == incoming.data.len() as u64;
-        if !is_next || incoming.data.len() + data.len() > limit {
+        let next_offset = incoming.data.len() as u64;
+        let is_next = offset == next_offset;
+        let is_too_large = incoming.data.len() + data.len() > limit;
+        if !is_next || is_too_large {
             return None;
         }
         incoming.data.extend_from_slice(data.as_bytes());
@@ -322,7 +327,8 @@ impl Node {
         let index = snapshot.last_included_index;
         let old_commit = self.commit_index;
         let configuration = Arc::clone(self.configuration());
-        let matches = self.log.term_at(index) == Some(snapshot.last_included_term);
+        let term_in_log = self.log.term_at(index);
+        let matches = term_in_log == Some(snapshot.last_included_term);
         // If the log holds the snapshot's last entry, the entries after it may have been acknowledged and must be kept
         // (§7).
         let kept_suffix = if matches && self.rules.has(Rule::RetainSuffix) {
