@@ -1,6 +1,7 @@
 // The behaviour of the site bar, whose markup comes from tools/scripts/site/page.mjs.
 
 import type { Language } from '../src/i18n/index.js';
+import { isComposing } from '../src/util/key-event.js';
 import { followElements } from './console.js';
 import { followLanguage, followTranslations, type LanguageListener } from './language.js';
 import { fiveMinutesUrl, learnUrl } from './learn-url.js';
@@ -60,8 +61,8 @@ export function dismissLikeMenu(menu: HTMLDetailsElement): void {
     addEventListener(type, ({ target }) => {
       if (!(target instanceof Node && menu.contains(target))) menu.open = false;
     });
-  menu.addEventListener('keydown', ({ key }) => {
-    if (key !== 'Escape') return;
+  menu.addEventListener('keydown', (event) => {
+    if (isComposing(event) || event.key !== 'Escape') return;
     menu.open = false;
     menu.querySelector('summary')?.focus();
   });

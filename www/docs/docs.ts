@@ -1,6 +1,7 @@
 // The script of the manual's pages: the search dialog. tools/scripts/docs/layout.mjs has the markup.
 
 import './docs.css';
+import { hasModifier, isComposing } from '../src/util/key-event.js';
 import { shortcutKey } from '../src/util/shortcut-key.js';
 import type { Hit } from './search.js';
 
@@ -15,8 +16,9 @@ document.querySelector('#open-search')?.addEventListener('click', open);
 addEventListener('keydown', (event) => {
   const isTyping = (event.composedPath()[0] as Element).matches?.('input, textarea, select, [contenteditable]');
   const key = shortcutKey(event);
-  const isShortcut = event.ctrlKey || event.metaKey ? key === 'k' : [key, event.key].includes('/') && !isTyping;
-  if (!isShortcut || dialog.open) return;
+  const isCommand = (event.ctrlKey || event.metaKey) && hasModifier(event);
+  const isShortcut = isCommand ? key === 'k' : [key, event.key].includes('/') && !isTyping;
+  if (!isShortcut || dialog.open || isComposing(event)) return;
   event.preventDefault();
   open();
 });
@@ -27,7 +29,7 @@ dialog.addEventListener('click', ({ target }) => {
 dialog.addEventListener('keydown', (event) => {
   const stops = [input, ...list.querySelectorAll('a')];
   const position = stops.indexOf(event.target as HTMLInputElement);
-  if (event.isComposing) return;
+  if (isComposing(event)) return;
   if (event.key === 'ArrowDown') stops[position + 1]?.focus();
   else if (event.key === 'ArrowUp') stops[position - 1]?.focus();
   else if (event.key === 'Enter' && position === 0) stops[1]?.click();

@@ -204,7 +204,7 @@ test('when the focused control is removed, the focus moves to one beside it', as
 });
 
 /** Sends the focused element a key press of another layout, and returns whether the page used it. */
-function pressKey(on: Page, init: Pick<KeyboardEventInit, 'key' | 'code' | 'ctrlKey'>): Promise<boolean> {
+function pressKey(on: Page, init: Omit<KeyboardEventInit, 'view'>): Promise<boolean> {
   return on.evaluate((init) => {
     const target = document.activeElement?.shadowRoot?.activeElement ?? document.activeElement ?? document.body;
     return !target.dispatchEvent(
@@ -239,4 +239,48 @@ test('the shortcuts of the manual and of the Build page work with the Russian la
   await manual.getByRole('dialog').waitFor();
   const build = (await site.visit('build.html')).page;
   await expect.poll(() => pressKey(build, { key: 'ы', code: 'KeyS', ctrlKey: true })).toBe(true);
+});
+
+const COMPOSITIONS = [
+  { browser: 'Chromium', mark: { isComposing: true } },
+  { browser: 'Safari', mark: { keyCode: 229 } },
+];
+
+test.for(COMPOSITIONS)('the Escape that ends a composition in $browser leaves a form open', async ({ mark }) => {
+  await clickControl(element, '[data-sheet="request"]');
+  const field = element.locator('.write input[name="value"]');
+  await field.focus();
+  await expect(pressKey(page, { key: 'Escape', ...mark })).resolves.toBe(false);
+  await field.press('Escape');
+  await field.waitFor({ state: 'hidden' });
+});
+
+test.for(COMPOSITIONS)('the Enter that ends a composition in $browser opens no search result', async ({ mark }) => {
+  const manual = (await site.visit('docs/index.html')).page;
+  await manual.getByRole('button', { name: 'Search' }).click();
+  await manual.getByRole('searchbox').fill('switchbranch');
+  await manual.locator('#search-dialog li').first().waitFor();
+  for (const key of ['Enter', 'Escape']) await expect(pressKey(manual, { key, ...mark })).resolves.toBe(false);
+
+  const landing = (await site.visit('')).page;
+  await landing.getByRole('combobox', { name: 'Search the site' }).fill('split brain');
+  await landing.getByRole('option', { selected: true }).first().waitFor();
+  for (const key of ['Enter', 'ArrowDown']) await expect(pressKey(landing, { key, ...mark })).resolves.toBe(false);
+  await expect(pressKey(landing, { key: 'ArrowDown' })).resolves.toBe(true);
+});
+
+test.for([
+  { platform: 'MacIntel', held: { altKey: true } },
+  { platform: 'Win32', held: { altKey: true, ctrlKey: true, modifierAltGraph: true } },
+])('on $platform, a shortcut’s character may be typed with Option or AltGr', async ({ platform, held }) => {
+  const setPlatform = (on: Page) =>
+    on.evaluate((value) => void Object.defineProperty(navigator, 'platform', { value }), platform);
+  await setPlatform(page);
+  await expect(pressKey(page, { key: 'ArrowLeft', ...held })).resolves.toBe(false);
+  await pressKey(page, { key: '?', ...held });
+  await element.locator('dialog:popover-open').waitFor();
+
+  const manual = (await site.visit('docs/index.html')).page;
+  await setPlatform(manual);
+  await expect.poll(() => pressKey(manual, { key: '/', ...held })).toBe(true);
 });

@@ -3,6 +3,7 @@
 import courses from 'build-briefs';
 import { html, render } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import { isComposing } from '../../src/util/key-event.js';
 import { shortcutKey } from '../../src/util/shortcut-key.js';
 import { dismissLikeMenu, startSiteBar } from '../bar.js';
 import { dropped } from './open-module.js';
@@ -44,6 +45,7 @@ function followTests(): void {
 }
 
 function onKey(event: KeyboardEvent): void {
+  if (isComposing(event)) return;
   if (!(event.ctrlKey || event.metaKey) || !['Enter', 's'].includes(shortcutKey(event))) return;
   // The code is saved already, and the browser would offer to save the page.
   event.preventDefault();

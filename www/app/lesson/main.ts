@@ -1,6 +1,7 @@
 // The script of a lesson page. Without it, the page shows the whole text.
 
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import { hasModifier, isComposing } from '../../src/util/key-event.js';
 import { parseHash } from './address.js';
 import { all, markMore, one } from './dom.js';
 import { Lesson } from './lesson.js';
@@ -44,7 +45,7 @@ function start(lesson: Lesson): void {
   });
 
   const onKey = (event: KeyboardEvent) => {
-    if (!isForLesson(event)) return;
+    if (isComposing(event) || !isForLesson(event)) return;
     event.preventDefault();
     event.stopPropagation();
     // A key that is held would run through one lesson after another.
@@ -62,8 +63,8 @@ function start(lesson: Lesson): void {
 
 /** Whether an arrow key is pressed that nothing else has a use for. */
 function isForLesson(event: KeyboardEvent): boolean {
-  const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
+  const { key, shiftKey } = event;
   if (key !== 'ArrowLeft' && key !== 'ArrowRight') return false;
-  if (altKey || ctrlKey || metaKey || shiftKey || root.classList.contains('text-only')) return false;
+  if (hasModifier(event) || shiftKey || root.classList.contains('text-only')) return false;
   return !event.composedPath().some((node) => node instanceof Element && node.matches(USES_ARROWS));
 }

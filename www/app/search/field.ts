@@ -1,6 +1,7 @@
 // The search field of the site bar: a combobox whose options are links.
 
 import type { Language } from '../../src/i18n/index.js';
+import { isComposing } from '../../src/util/key-event.js';
 import { BAR_STRINGS } from '../bar-strings.mjs';
 import { fiveMinutesUrl, learnUrl, urlOf } from '../learn-url.js';
 import type { Hit } from './search.js';
@@ -45,8 +46,7 @@ export function startSearchField(root: HTMLElement, language: () => Language): v
   input.addEventListener('input', update);
   input.addEventListener('blur', () => show([]));
   input.addEventListener('keydown', async (event) => {
-    // An input method uses these keys to choose characters.
-    if (event.isComposing) return;
+    if (isComposing(event)) return;
     if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
       event.preventDefault();
       if (list.hidden) void update();

@@ -1,5 +1,6 @@
 // Lets links and mentions in the page's text control the figures. This file is in the first load.
 
+import { isComposing } from '../util/key-event.js';
 import { isHiddenFence } from './fences.js';
 
 interface Figure extends Element {
@@ -104,6 +105,7 @@ export function followProse(page: Document): void {
     true,
   );
   page.addEventListener('keydown', (event) => {
+    if (isComposing(event)) return;
     if (event.key === 'Tab') makeFocusable();
     if (event.key === 'Escape') show();
     if (event.key === 'Enter') activate(event);

@@ -1,5 +1,6 @@
 import type { Command, Commands } from '../model/commands.js';
 import type { Frame, Selection } from '../model/index.js';
+import { hasModifier, isComposing } from '../util/key-event.js';
 import { shortcutKey } from '../util/shortcut-key.js';
 
 /** The state that determines what a key does. */
@@ -25,12 +26,13 @@ export interface Press {
 
 /** Returns `null` if the key belongs to the browser or to the focused control. */
 export function readKeyPress(event: KeyboardEvent): Press | null {
-  if (event.defaultPrevented || event.altKey) return null;
+  const isCommand = hasModifier(event);
+  if (event.defaultPrevented || (isCommand && event.altKey)) return null;
   const target = event.composedPath()[0];
   const key = shortcutKey(event).toLowerCase();
   if (target instanceof HTMLElement && controlUsesKey(target, key)) return null;
   const focused = target instanceof SVGElement ? Number(target.dataset.server ?? 0) : 0;
-  return { key, isShifted: event.shiftKey, isCommand: event.ctrlKey || event.metaKey, focused };
+  return { key, isShifted: event.shiftKey, isCommand, focused };
 }
 
 /** Stops a key that the playground or one of its controls has handled from reaching the page, where it might change slides. */
@@ -38,7 +40,8 @@ export function stopHandledKey(event: KeyboardEvent): void {
   const target = event.composedPath()[0];
   const key = event.key.toLowerCase();
   const isForPage = key === 'tab' || key === 'escape' || event.ctrlKey || event.metaKey;
-  const isForControl = !isForPage && target instanceof HTMLElement && controlUsesKey(target, key);
+  const isForControl =
+    isComposing(event) || (!isForPage && target instanceof HTMLElement && controlUsesKey(target, key));
   // Only events from the shadow root have the element as their target. Those from the page's own children pass through.
   if (event.target === event.currentTarget && (event.defaultPrevented || isForControl)) event.stopPropagation();
 }

@@ -1,3 +1,5 @@
+import { isComposing } from '../util/key-event.js';
+
 const closers = new WeakMap<Element, () => void>();
 
 /**
@@ -25,7 +27,7 @@ function open(button: HTMLElement, popup: HTMLElement): void {
     if (!event.composedPath().some((node) => node === button || node === popup)) close();
   };
   const closeOnEscape = (event: KeyboardEvent) => {
-    if (event.key !== 'Escape') return;
+    if (isComposing(event) || event.key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();
     returnToButton();

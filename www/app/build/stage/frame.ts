@@ -7,6 +7,7 @@ import type { FrameProps } from '../../../src/shell/look.js';
 import type { PanelName } from '../../../src/shell/registry.js';
 import type { UiState } from '../../../src/state/ui-state.js';
 import { actionIcon } from '../../../src/ui/action-icons.js';
+import { isComposing } from '../../../src/util/key-event.js';
 import type { Shown, StageSession, View } from './session.js';
 import { WORDS } from './strings.js';
 
@@ -93,7 +94,7 @@ function tabs({ t, id }: Props, { view: current, shown }: StageSession): Templat
   };
   const onKey = (event: KeyboardEvent) => {
     const move = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-    if (!move) return;
+    if (!move || isComposing(event)) return;
     event.preventDefault();
     show(VIEWS.at((VIEWS.indexOf(current.value) + move) % VIEWS.length) as View);
     (event.currentTarget as HTMLElement).querySelector<HTMLElement>(`[data-panel="${current.value}"]`)?.focus();

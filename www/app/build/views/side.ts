@@ -3,6 +3,7 @@
 import courses from 'build-briefs';
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import { isComposing } from '../../../src/util/key-event.js';
 import { learnUrl } from '../../learn-url.js';
 import { CONTEXT, FIELDS, HANDLERS, MESSAGES, type Member, parametersOf } from '../api.js';
 import type { Page, Tab } from '../page.js';
@@ -13,8 +14,8 @@ const TABS: readonly Tab[] = ['brief', 'cluster'];
 
 export function side(page: Page): TemplateResult {
   const t = STRINGS[page.language];
-  const onKey = ({ key }: KeyboardEvent) => {
-    if (key !== 'ArrowLeft' && key !== 'ArrowRight') return;
+  const onKey = (event: KeyboardEvent) => {
+    if (isComposing(event) || (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight')) return;
     page.showTab(page.tab === 'brief' ? 'cluster' : 'brief');
     reveal(`#tab-${page.tab}`);
   };

@@ -5,6 +5,7 @@ import type { Condition, Scenario, Words } from '../../model/index.js';
 import type { Problem, RunFailure } from '../../model/scenario-problem.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
+import { isComposing } from '../../util/key-event.js';
 import { shortcutKey } from '../../util/shortcut-key.js';
 import css from './author.css?inline';
 import { type Exports, exportSection } from './export-section.js';
@@ -263,7 +264,8 @@ export class AuthorView extends PanelView {
       shortcutKey(event).toLowerCase() === 'z' && (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey;
     const target = event.target as HTMLElement;
     // During a recording, Ctrl+Z undoes actions on the run instead.
-    if (!isUndo || this.#state?.isRecording || target.closest('input, textarea, .author-code')) return;
+    if (!isUndo || isComposing(event) || this.#state?.isRecording || target.closest('input, textarea, .author-code'))
+      return;
     event.preventDefault();
     this.#command({ do: 'undo' });
   }

@@ -3,6 +3,7 @@ import type { AuthorCommand } from '../../model/author-command.js';
 import type { Mount } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';
 import { dispatch } from '../../ui/view.js';
+import { isComposing } from '../../util/key-event.js';
 import css from './author.css?inline';
 import { isBlank } from './draft.js';
 import { Recorder } from './recorder.js';
@@ -19,7 +20,7 @@ export const mount: Mount = async ({ root, store, t }) => {
   /** Enter and Escape leave a caption field, so that the shortcuts work again. */
   function onKey(event: KeyboardEvent): void {
     const leaves = event.key === 'Escape' || (event.key === 'Enter' && !event.shiftKey);
-    if (!leaves || event.isComposing || !(event.target instanceof HTMLTextAreaElement)) return;
+    if (!leaves || isComposing(event) || !(event.target instanceof HTMLTextAreaElement)) return;
     event.preventDefault();
     (event.currentTarget as HTMLElement).focus();
   }

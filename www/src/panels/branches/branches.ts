@@ -6,6 +6,7 @@ import { deletion, isUndo } from '../../ui/deletion.js';
 import { figureButtons } from '../../ui/figure/buttons.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
+import { hasModifier, isComposing } from '../../util/key-event.js';
 import type { AlignedRow } from './align.js';
 import css from './branches.css?inline';
 import { comparison } from './comparison.js';
@@ -196,7 +197,7 @@ export class BranchesView extends PanelView {
   }
 
   #onKey(event: KeyboardEvent): void {
-    if (event.target instanceof HTMLInputElement || !this.#state) return;
+    if (isComposing(event) || event.target instanceof HTMLInputElement || !this.#state) return;
     if (isUndo(event)) {
       if (!this.#state.deleted) return;
       event.preventDefault();
@@ -204,7 +205,7 @@ export class BranchesView extends PanelView {
       return;
     }
     const item = event.target instanceof Element ? event.target.closest<HTMLElement>('[role="treeitem"]') : null;
-    if (!item || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (!item || hasModifier(event)) return;
     const rows = treeRows(this.#state.branches);
     const at = rows.findIndex(({ branch }) => String(branch.id) === item.dataset.branch);
     const row = rows[at];
@@ -247,8 +248,7 @@ export class BranchesView extends PanelView {
 
   #onNameKey(event: KeyboardEvent, branch: BranchView): void {
     event.stopPropagation();
-    // Enter and Escape also end IME composition.
-    if (event.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
+    if (isComposing(event) || (event.key !== 'Enter' && event.key !== 'Escape')) return;
     event.preventDefault();
     if (event.key === 'Escape') (event.target as HTMLInputElement).value = '';
     this.#named(event, branch);

@@ -5,6 +5,7 @@ import deletionCss from '../../ui/deletion.css?inline';
 import { deletion, isUndo } from '../../ui/deletion.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
+import { isComposing } from '../../util/key-event.js';
 import css from './breakpoints.css?inline';
 import { form, formFocus, readForm } from './form.js';
 
@@ -125,7 +126,7 @@ export class BreakpointsView extends PanelView {
     const deleted = this.#state?.deleted ?? null;
     // In a text field, Ctrl+Z undoes typing.
     const isField = target instanceof HTMLInputElement && target.type !== 'checkbox';
-    if (deleted === null || isField || !isUndo(event)) return;
+    if (deleted === null || isField || isComposing(event) || !isUndo(event)) return;
     event.preventDefault();
     this.#restore(deleted);
   }

@@ -1,3 +1,4 @@
+import { hasModifier } from '../../util/key-event.js';
 import { shortcutKey } from '../../util/shortcut-key.js';
 import type { Direction } from './walk.js';
 
@@ -23,9 +24,9 @@ const WALKS: Record<string, Direction> = {
 
 /** The diagram's command for a key. `null` leaves the key to the playground. */
 export function commandFor(event: KeyboardEvent): KeyCommand | null {
-  const { shiftKey, altKey, ctrlKey, metaKey } = event;
+  const { shiftKey } = event;
   const key = shortcutKey(event);
-  if (altKey || ctrlKey || metaKey) return null;
+  if (hasModifier(event)) return null;
   if (shiftKey && (key === 'ArrowLeft' || key === 'ArrowRight'))
     return { name: 'pan', by: key === 'ArrowLeft' ? -PAN : PAN };
   const direction = WALKS[key];

@@ -5,6 +5,7 @@ import { figureButtons } from '../../ui/figure/buttons.js';
 import type { Picture } from '../../ui/figure/caption.js';
 import { adopt } from '../../ui/sheet.js';
 import { View, type ViewHost } from '../../ui/view.js';
+import { isComposing } from '../../util/key-event.js';
 import { type CanvasState, DiagramCanvas, type Place } from './canvas.js';
 import { detail, spoken } from './detail.js';
 import { pictureOf } from './figure.js';
@@ -155,6 +156,7 @@ export class SpaceTimeView extends View<DiagramStrings> {
   // ---------------------------------------------------------------- keyboard
 
   readonly #onKey = (event: KeyboardEvent): void => {
+    if (isComposing(event)) return;
     const command = commandFor(event);
     if (!command || (command.name === 'clear' && this.#chosen === null)) return;
     event.preventDefault();

@@ -1,6 +1,6 @@
 // Goal: zooming keeps the place under the pointer, and some of the run is always in sight.
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { fitted as fittedText, widthOf } from '../../ui/figure/letters.js';
 import { commandFor } from './keys.js';
 import { fitted, following, panned, ranged, revealing, zoomed } from './viewport.js';
@@ -56,6 +56,12 @@ test('keys that are the playground’s are left to it', () => {
     commandFor({ key: name, shiftKey: false, altKey: false, ctrlKey: false, metaKey: false, ...more } as KeyboardEvent);
   for (const name of [' ', 'k', 'c', 't', 'h', 'w', 'f', 'p', '1', '9', '?', 'Tab']) expect(key(name)).toBeNull();
   expect(key('+', { ctrlKey: true })).toBeNull();
+  const altGr = { ctrlKey: true, altKey: true, getModifierState: () => true };
+  vi.stubGlobal('navigator', { platform: 'Win32' });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(key('[', altGr)).toEqual({ name: 'edge', side: 'from' });
+  vi.stubGlobal('navigator', { platform: 'MacIntel' });
+  expect(key(']', { altKey: true })).toEqual({ name: 'edge', side: 'to' });
   expect(key('ArrowUp')).toEqual({ name: 'walk', direction: 'back' });
   expect(key('ArrowLeft', { shiftKey: true })).toMatchObject({ name: 'pan' });
 });

@@ -1,6 +1,7 @@
 import { html, render } from 'lit';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
+import { isComposing } from '../../util/key-event.js';
 import css from './help.css?inline';
 
 export interface HelpState {
@@ -85,6 +86,7 @@ export class HelpView extends PanelView {
 
   /** Traps the focus in the sheet. */
   readonly #onKey = (event: KeyboardEvent): void => {
+    if (isComposing(event)) return;
     const [first, last] = ['.all-keys', '.primary'].map((name) => this.root.querySelector<HTMLElement>(name));
     const [edge, other] = event.shiftKey ? [first, last] : [last, first];
     const isEdge = event.target === edge || (event.shiftKey && event.target === event.currentTarget);

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { CoreStrings } from '../../i18n/index.js';
 import { termTint } from '../../model/index.js';
 import { type PostKeyItem, SAMPLES } from '../../ui/log-keys.js';
+import { isComposing } from '../../util/key-event.js';
 
 export function drawPostKeyItem({ key, text, term }: PostKeyItem): TemplateResult {
   const sample =
@@ -64,7 +65,7 @@ export class KeyDisclosure {
   };
 
   readonly #onKey = (event: KeyboardEvent): void => {
-    if (event.key !== 'Escape' || !this.#isOpen) return;
+    if (isComposing(event) || event.key !== 'Escape' || !this.#isOpen) return;
     event.preventDefault();
     this.#close();
   };

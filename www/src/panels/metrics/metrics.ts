@@ -9,6 +9,7 @@ import { adopt } from '../../ui/sheet.js';
 import type { PanelHost } from '../../ui/view.js';
 import { WideView } from '../../ui/wide-view.js';
 import { download } from '../../util/download.js';
+import { hasModifier, isComposing } from '../../util/key-event.js';
 import { type Chart, charts, windowOf } from './charts.js';
 import { csv } from './csv.js';
 import { DASHES, figure, type Palette } from './figure.js';
@@ -227,7 +228,7 @@ export class MetricsView extends WideView {
   #onKey(event: KeyboardEvent): void {
     const { report } = this.#state ?? {};
     const isPlot = event.target instanceof Element && event.target.matches('[role="slider"]');
-    if (!isPlot || !report || !this.#state || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (!isPlot || !report || !this.#state || isComposing(event) || hasModifier(event)) return;
     const at = this.#at(this.#state, report);
     const by = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, PageDown: -10, PageUp: 10 }[event.key];
     if (by !== undefined) this.#point(Math.max(0, Math.min(this.#endMs(report), at + by * report.windowMs)));

@@ -1,5 +1,6 @@
 import { html, render } from 'lit';
 import type { Mount } from '../../ui/panel.js';
+import { isComposing } from '../../util/key-event.js';
 
 /** Shows a text that could not be put on the clipboard, selected, so that the user can copy it. */
 export const mount: Mount = ({ store, root, t, id }) => {
@@ -12,7 +13,7 @@ export const mount: Mount = ({ store, root, t, id }) => {
     opener?.focus();
   };
   root.addEventListener('keydown', (event) => {
-    if (event.key !== 'Escape') return;
+    if (isComposing(event) || event.key !== 'Escape') return;
     event.stopPropagation();
     close();
   });

@@ -1,4 +1,5 @@
 import { preventFling } from '../../ui/fling.js';
+import { isComposing } from '../../util/key-event.js';
 import type { Geometry, Point } from './geometry.js';
 import { findSeparatedServers, serverAt } from './pointing.js';
 import { svg } from './svg.js';
@@ -54,8 +55,8 @@ export class Gestures {
     addEventListener('keydown', this.#onKey, true);
   };
 
-  readonly #onKey = ({ key }: KeyboardEvent): void => {
-    if (key === 'Escape') this.#end();
+  readonly #onKey = (event: KeyboardEvent): void => {
+    if (event.key === 'Escape' && !isComposing(event)) this.#end();
   };
 
   readonly #onMove = (event: PointerEvent): void => {

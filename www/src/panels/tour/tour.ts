@@ -2,6 +2,7 @@ import { html, nothing, render } from 'lit';
 import { screenScale } from '../../ui/screen-scale.js';
 import { adopt } from '../../ui/sheet.js';
 import { View } from '../../ui/view.js';
+import { isComposing } from '../../util/key-event.js';
 import { type Box, place, placeClearOf } from './place.js';
 import { STEPS } from './steps.js';
 import css from './tour.css?inline';
@@ -160,7 +161,7 @@ export class TourView extends View {
     // Inside the card, only Space reaches the playground: the first step mentions it.
     if (event.key !== ' ') event.stopPropagation();
     const { step } = this.#state;
-    if (step === null) return;
+    if (step === null || isComposing(event)) return;
     if (event.key === 'Escape') this.emit('tour', null);
     else if (event.key === 'ArrowRight' && step < STEPS.length - 1) this.emit('tour', step + 1);
     else if (event.key === 'ArrowLeft' && step > 0) this.emit('tour', step - 1);

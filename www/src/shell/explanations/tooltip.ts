@@ -4,6 +4,7 @@ import { whileAlive } from '../../state/failure.js';
 import type { Store } from '../../state/store.js';
 import { screenScale } from '../../ui/screen-scale.js';
 import { adopt } from '../../ui/sheet.js';
+import { isComposing } from '../../util/key-event.js';
 import { type DrawnCell, type Explanation, explainCell, explainMessage, explainTimer } from './explain.js';
 import css from './tooltip.css?inline';
 
@@ -66,7 +67,7 @@ export class Tooltip {
     if (!subject || (isTap && this.#isTapTaken(target))) return;
     this.#listeners = new AbortController();
     const options = { signal: this.#listeners.signal, capture: true };
-    addEventListener('keydown', ({ key }) => key === 'Escape' && this.#close(), options);
+    addEventListener('keydown', (event) => event.key === 'Escape' && !isComposing(event) && this.#close(), options);
     addEventListener('pointerdown', (event) => event.composedPath().includes(target) || this.#close(), options);
     // A message would be gone after the delay.
     if (isTap || isOpen || subject.kind === 'message') this.#refresh();

@@ -4,6 +4,7 @@ import { sourceOf } from '../../../model/algorithm/source.js';
 import type { Applied, Explanation } from '../../../model/algorithm/types.js';
 import { adopt } from '../../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../../ui/view.js';
+import { hasModifier, isComposing } from '../../../util/key-event.js';
 import { shortcutKey } from '../../../util/shortcut-key.js';
 import { changeOf, sentenceOf, titleOf, valuesOf, type Wording } from '../wording.js';
 import { Cursor, type Move } from './cursor.js';
@@ -62,7 +63,7 @@ export class StepThroughView extends PanelView {
   }
 
   #press(event: KeyboardEvent): void {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (isComposing(event) || hasModifier(event)) return;
     // The page behind the dialog may have keys of its own.
     event.stopPropagation();
     const move = BUTTONS.flat().find((name) => KEYS[name] === shortcutKey(event).toUpperCase());
