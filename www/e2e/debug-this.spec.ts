@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { REFUSAL, readBreakpoint } from '../../tools/scripts/site/landing-rust.mjs';
-import { attachDebugger, mappedRanges } from './debugger.js';
+import { attachDebugger, breakpointRange, mappedRanges } from './debugger.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
@@ -54,7 +54,7 @@ test.for([RIGHT, BELOW])(
     const paused = await pauseAfter(() => button(page).click());
     await expect.poll(() => logged).toContainEqual(expect.stringContaining(`Source: ${site.url}${file}:${line}\n`));
     await expect(evaluate(paused, `raft.shadowRoot.querySelector('.sentence').innerText`)).resolves.toContain(
-      'Shift+F11',
+      'Step out (',
     );
     const inRust = await pauseAfter(() => cdp.send('Debugger.stepOut'));
     const ranges = await mappedRanges(site.url);
@@ -87,6 +87,46 @@ test.for([RIGHT, BELOW])(
     await expect.poll(() => layout(page)).toEqual(before);
   },
 );
+
+test('after a breakpoint of the user, the advice still leads to the line', { tags: 'chromium' }, async () => {
+  const { page } = await openRefusal(RIGHT);
+  await page.evaluate(() => Object.defineProperty(navigator, 'platform', { value: 'MacIntel' }));
+  const cdp = await page.context().newCDPSession(page);
+  const { pauseAfter, evaluate, rangeOf, setBreakpoint } = await attachDebugger(cdp);
+  const resume = () => cdp.send('Debugger.resume');
+  await pauseAfter(() => button(page).click());
+  await resume();
+  await page.locator('.sentence').getByText('was repeated').waitFor();
+  const ranges = await mappedRanges(site.url);
+  const own = breakpointRange(ranges, ({ text }) => text.startsWith('fn decide_vote'));
+  await setBreakpoint(own?.start ?? 0);
+
+  const first = await pauseAfter(() => button(page).click());
+  expect(rangeOf(first, ranges)).toEqual(own);
+  await expect(evaluate(first, `raft.shadowRoot.querySelector('.sentence').innerText`)).resolves.toMatch(
+    /own breakpoints come first: resume.*JavaScript.*Step out \(Cmd\+Shift\+;\)/,
+  );
+  const second = await pauseAfter(resume);
+  expect(rangeOf(second, ranges)).toBeUndefined();
+  const { file, line } = readBreakpoint();
+  const third = await pauseAfter(() => cdp.send('Debugger.stepOut'));
+  expect(rangeOf(third, ranges)).toMatchObject({ file, line });
+  await resume();
+});
+
+test.for([
+  { width: 1366, height: 280 },
+  { width: 986, height: 660 },
+])('at $width × $height, Firefox’s advice on debugRun covers nothing', async (viewport) => {
+  const { page } = await site.visit('#servers=3&seed=4', { viewport, reducedMotion: 'reduce' });
+  await page.waitForFunction(() => Reflect.get(window, 'raft')?.debugRun);
+  await page.evaluate(() => Object.defineProperty(navigator, 'userAgent', { value: 'Gecko/20100101 Firefox/153.0' }));
+  await page.evaluate('raft.seek(0); raft.manual(true); raft.tickServer(1, 300); raft.debugRun()');
+  const advice = page.locator('.sentence').getByText(/reload with the Debugger tab open.*the console evaluates/);
+  await expect.poll(() => isShown(advice)).toBe(true);
+  await expect.poll(() => advice.evaluate((node) => node.scrollHeight - node.clientHeight)).toBe(0);
+  await expect.poll(() => page.locator('#playground .notice').textContent()).toBe('');
+});
 
 test('with the sentence scrolled away, the advice stands above the panel', async () => {
   const { page } = await openRefusal(RIGHT);

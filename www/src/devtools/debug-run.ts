@@ -1,6 +1,5 @@
 // `raft.debugRun`, and the switch of the Algorithm panel.
 
-import { withPanelWords } from '../i18n/index.js';
 import type { Breakpoints, RepeatStep } from '../state/breakpoints.js';
 import type { Store } from '../state/store.js';
 import { isPaused, warnIfPaused } from './paused-step.js';
@@ -21,6 +20,10 @@ const IS_ON = {
   en: '“Stop at Rust breakpoints” is on. Set one in a Rust file (Ctrl+P or Cmd+P), then step or deliver a message.',
   zh: '已开启“在 Rust 断点处暂停”。请在 Rust 文件中设置断点（Ctrl+P 或 Cmd+P），然后单步执行或投递消息。',
 };
+const IS_ON_IN_FIREFOX = {
+  en: 'Rust breakpoints are on. If Ctrl+P finds no Rust file, reload with the Debugger tab open, and switch them on again. At a pause, the console evaluates Rust’s variables.',
+  zh: '已开启 Rust 断点。若 Ctrl+P 找不到 Rust 文件，请打开“调试器”标签页后刷新，再重新开启。暂停时可在控制台中对 Rust 变量求值。',
+};
 const TURN_OFF = { en: 'Turn off', zh: '关闭' };
 const pausedIn = (step: number) => ({
   en: `Paused in step ${step}. The page shows the state after this step.`,
@@ -37,11 +40,11 @@ export async function setDebugRun(breakpoints: Breakpoints, on: boolean, store?:
     breakpoints.repeatSteps(null);
     store?.say('');
   } else if (!breakpoints.stopsInRust) {
-    const [shadow, t] = await Promise.all([Shadow.create(), store && withPanelWords(store.t)]);
+    const shadow = await Shadow.create();
     if (!isWanted.get(breakpoints)) return;
     breakpoints.repeatSteps(repeatIn(shadow, breakpoints, store));
-    console.info('%s', HINT);
-    if (t) store?.say(isFirefox() ? t.debugInFirefox : '');
+    console.info('%s', isFirefox() ? `${HINT}\n${IS_ON_IN_FIREFOX.en}` : HINT);
+    store?.say('');
   }
   showState(breakpoints, store);
   store?.changed();
@@ -89,5 +92,5 @@ function repeatIn(shadow: Shadow, breakpoints: Breakpoints, store?: Store | null
 
 function showState(breakpoints: Breakpoints, store?: Store | null): void {
   const action = { text: TURN_OFF, run: () => void setDebugRun(breakpoints, false, store) };
-  store?.set({ banner: breakpoints.stopsInRust ? { text: IS_ON, action } : null });
+  store?.set({ banner: breakpoints.stopsInRust ? { text: isFirefox() ? IS_ON_IN_FIREFOX : IS_ON, action } : null });
 }

@@ -3,6 +3,7 @@
 import type { Cluster, EventView, Role } from '../engine.js';
 import type { Place } from '../model/algorithm/anchors.js';
 import { sourceOf } from '../model/algorithm/source.js';
+import { stepIntoKey, stepOutKey } from '../util/debugger-keys.js';
 import { decisionAt, findVisit } from './deciding-visit.js';
 import type { NodeInput } from './handler-calls.js';
 import { causeChain, type EventRef } from './history.js';
@@ -15,7 +16,7 @@ import { describeEvent, RaftEvent } from './values.js';
 
 export interface StepIntoOptions {
   /**
-   * Where the debugger pauses. The default, `'handler'`, is before the handler of the event. With `'line'`, Step out (Shift+F11)
+   * Where the debugger pauses. The default, `'handler'`, is before the handler of the event. With `'line'`, Step out
    * leads to the line of Rust that decided the event, before it runs. Where that is impossible, `'line'` acts as `'handler'`.
    */
   at?: 'handler' | 'line';
@@ -117,7 +118,7 @@ function pauseAtLine(
   if (!refreshing.value) return;
   stopping.value = 0;
   const input = steppedInput();
-  const advice = 'Step out (Shift+F11) to reach the line that decided.';
+  const advice = `Step out (${stepOutKey()}) to reach the line that decided.`;
   console.info('%s', `Stepping into step ${event.step}. ${advice}\nSource: ${link}\n${HINT}\n`, {
     event,
     causes,
@@ -126,7 +127,8 @@ function pauseAtLine(
   });
   pauseTimer.start();
   // biome-ignore lint/suspicious/noDebugger: pausing is the purpose of this function
-  debugger; // Press Shift+F11 (Step out)
+  debugger; // Press Step out
+  // (Shift+F11, or Cmd+Shift+; on a Mac)
   // to reach the line of Rust that decided.
   pauseTimer.stop();
 }
@@ -139,8 +141,8 @@ function pause(
   link: string,
 ): void {
   const advice = isFirefox()
-    ? 'Firefox steps by instruction and lists no Rust variables. "Step through" in the Algorithm panel has lines and values.'
-    : 'Step into (F11) two or three times to enter the handler.';
+    ? 'Firefox steps by instruction, but this console evaluates the variables of Rust. "Step through" in the Algorithm panel steps by line.'
+    : `Step into (${stepIntoKey()}) two or three times to enter the handler.`;
   const next = input ? advice : 'No node gets any input in this step.';
   console.info('%s', `Stepping into step ${event.step}. ${next}\nSource: ${link}\n${HINT}\n`, {
     event,
@@ -149,8 +151,9 @@ function pause(
     source,
   });
   pauseTimer.start();
-  // Step into (F11) two or three times to enter the handler of `input`. Or open the line that `source` names (Ctrl+P or Cmd+P),
-  // set a breakpoint and resume. Scope shows the variables of Rust. The call stack ends with the causes of the event.
+  // Press Step into (F11, or Cmd+; on a Mac) two or three times to enter the handler of `input`. Or open the line that `source`
+  // names (Ctrl+P or Cmd+P), set a breakpoint and resume. Scope shows the variables of Rust.
+  // The call stack ends with the causes of the event.
   // biome-ignore lint/suspicious/noDebugger: pausing is the purpose of this function
   debugger;
 }

@@ -1,6 +1,7 @@
 import { englishAction, englishFact } from '../../engine/wording/events.js';
 import type { Finding } from '../../model/findings.js';
 import type { Fact } from '../../model/index.js';
+import { stepIntoKey, stepOutKey } from '../../util/debugger-keys.js';
 import { branches } from './branches.js';
 import { breakpoints } from './breakpoints.js';
 import { diagnosis } from './diagnosis.js';
@@ -33,12 +34,12 @@ export const panelWords = {
   debugLoading: 'Loading the debug engine…',
   debugNoEvent: 'This step has no event to debug.',
   debugAtLine: (step: number) =>
-    `Debugging step ${step}. The page shows its result. Press Shift+F11 to reach the line that decided. F10 runs it, and F8 resumes.`,
+    `Debugging step ${step}. Your own breakpoints come first: resume (F8) until it pauses in JavaScript. Step out (${stepOutKey()}) then reaches the line that decided.`,
   debugPaused: (step: number) =>
-    `Debugging step ${step}. The page shows the state after it. In the developer tools, F11 steps into a call, F10 steps over a line, and F8 resumes.`,
+    `Debugging step ${step}. The page shows the state after it. In the developer tools, Step into (${stepIntoKey()}) enters a call, and F8 resumes.`,
   debugDone: (step: number) => `Step ${step} was repeated in the debug engine.`,
   debugInFirefox:
-    'Firefox steps by instruction and lists no Rust variables. For lines and values, use “Step through” in the Algorithm panel. F8 resumes.',
+    'Firefox steps by instruction, but its console evaluates Rust’s variables. To step by line, use “Step through” in Algorithm. F8 resumes.',
   debugRun: 'Stop at Rust breakpoints',
   debugRunHint: 'To debug during Play, switch on “Stop at Rust breakpoints” in Algorithm.',
   debugRunNeedsTools:

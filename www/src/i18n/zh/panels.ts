@@ -1,5 +1,6 @@
 import type { Finding } from '../../model/findings.js';
 import type { Fact } from '../../model/index.js';
+import { stepIntoKey, stepOutKey } from '../../util/debugger-keys.js';
 import type { PanelWords } from '../index.js';
 import { chineseAction } from './actions.js';
 import { branches } from './branches.js';
@@ -34,12 +35,12 @@ export const panelWords: PanelWords = {
   debugLoading: '正在加载调试版引擎…',
   debugNoEvent: '这一步没有可调试的事件。',
   debugAtLine: (step) =>
-    `正在调试第 ${step} 步，页面显示的是执行后的状态。按 Shift+F11（跳出）即可停在做出决定的那行代码，F10 执行该行，F8 继续运行。`,
+    `正在调试第 ${step} 步。若先命中你设的断点，按 F8 继续，直到停在 JavaScript 中；再点“跳出”（${stepOutKey()}）即到做出决定的那行代码。`,
   debugPaused: (step) =>
-    `正在调试第 ${step} 步，页面显示的是这一步执行完之后的状态。在开发者工具中按 F11 进入函数，F10 单步跳过，F8 继续运行。`,
+    `正在调试第 ${step} 步，页面显示的是这一步执行完之后的状态。在开发者工具中点“单步进入”（${stepIntoKey()}）进入函数，按 F8 继续运行。`,
   debugDone: (step) => `已在调试版引擎中重放第 ${step} 步。`,
   debugInFirefox:
-    'Firefox 只能按指令单步，也不显示 Rust 变量。要逐行查看变量，请用“算法”面板中的“逐行执行”。按 F8 继续运行。',
+    'Firefox 只能按指令单步，Rust 变量可在控制台中求值。要按行单步，请用“算法”面板中的“逐行执行”。按 F8 继续运行。',
   debugRun: '在 Rust 断点处暂停',
   debugRunHint: '只有在“算法”面板中开启“在 Rust 断点处暂停”，播放时才会命中 Rust 断点。',
   debugRunNeedsTools: '请先打开浏览器的开发者工具（F12，macOS 上为 Cmd+Option+I）并保持断点启用，再打开此开关。',
