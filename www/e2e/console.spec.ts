@@ -38,6 +38,26 @@ const stepIntoVote = (page: Page) =>
     return (await raft.stepInto(raft.last('voteGranted')?.id ?? 0)).event.kind;
   });
 
+test('isolate and inspect do what the menu of a server does', async () => {
+  const { page, problems } = await open(SANDBOX);
+  const hash = () => page.evaluate(() => raft.cluster?.traceHash());
+  const isolated = await page.evaluate(() => {
+    raft.seek(0);
+    raft.isolate('S2');
+    return raft.cluster?.traceHash();
+  });
+  await page.keyboard.press('Control+z');
+  await expect.poll(hash).not.toBe(isolated);
+  await page.locator('.stage [data-server="2"]').first().press('Enter');
+  await page.getByRole('menuitem', { name: 'Isolate' }).click();
+  await expect.poll(hash).toBe(isolated);
+
+  await page.getByRole('tab', { name: 'Algorithm' }).click();
+  await expect(page.evaluate(() => raft.inspect(3).id)).resolves.toBe(3);
+  await page.getByRole('tabpanel', { name: 'Inspect' }).getByRole('heading', { name: /^S3/ }).first().waitFor();
+  expect(problems).toEqual([]);
+});
+
 test('a lesson has the console API', { tags: 'quick' }, async () => {
   const { page, problems } = await open('learn/election-restriction.html');
   await expect(stepIntoVote(page)).resolves.toBe('voteGranted');

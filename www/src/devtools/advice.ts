@@ -1,12 +1,29 @@
 // Advice for calls that are valid, but probably did not do what the user expected.
 
 import { serverId } from '../engine/references.js';
+import type { Cluster } from '../engine.js';
+import type { RecordedMove } from '../model/directed-move.js';
 import { type Frame, leaderOf } from '../model/index.js';
+import { describeDirected } from '../narration/moves/staging/describe.js';
+import { isManual } from './manual-delivery.js';
 import type { ConsoleServer } from './servers.js';
 import type { DebugTarget } from './target.js';
+import { ENGLISH } from './values.js';
 
 /** The most that `step` executes, and that `Cluster.events` returns. */
 const MAX_COUNT = 1_000_000;
+
+/** Says why a staging move did not succeed, and which calls remove the obstacle. */
+export function warnIfFailed(cluster: Cluster, recorded: RecordedMove): void {
+  const { move, outcome } = recorded;
+  if (outcome === 'done') return;
+  const sentences = describeDirected(cluster, recorded, ENGLISH);
+  if (move.kind === 'splitVote' && outcome === 'leaderAlive')
+    sentences.push("Call raft.crash('leader') or raft.isolate('leader') first.");
+  else if (outcome === 'held' || (['gaveUp', 'noMajority'].includes(outcome) && isManual(cluster)))
+    sentences.push('raft.deliverAll() delivers the held messages, and raft.manual(false) ends manual delivery.');
+  console.warn('%s', sentences.join(' '));
+}
 
 /** Prints each kind of advice once. It never throws, and never changes the run. */
 export class Advice {
@@ -42,7 +59,7 @@ export class Advice {
   nodeOutsideDebugger(id: number): void {
     this.#give(
       'nodeOutsideDebugger',
-      `raft.node() works only while the debugger is paused in Rust. For the state of S${id}, call raft.cluster.inspect(${id}).`,
+      `raft.node() works only while the debugger is paused in Rust. For the state of S${id}, call raft.inspect(${id}).`,
     );
   }
 

@@ -3,7 +3,14 @@ import type { Consistency } from '../engine/client.js';
 import type { DeliveryOptions } from '../engine/cluster.js';
 import type { MessageRef } from '../engine/references.js';
 import * as shapes from '../engine/shapes.js';
-import { type ActOutcome, type Cluster, type Condition, type EventKind, RaftError } from '../engine.js';
+import {
+  type ActOutcome,
+  type Cluster,
+  type Condition,
+  type EventKind,
+  RaftError,
+  type ServerView,
+} from '../engine.js';
 import type { Membership } from '../generated/glue.js';
 import type { SourceLine } from '../model/algorithm/source.js';
 import { EVENT_GROUPS, type ListedBreakpoint } from '../model/breakpoints.js';
@@ -40,7 +47,7 @@ export interface NextChangeOptions {
 export interface RaftConsole {
   /** `null` until the element is ready. */
   readonly cluster: Cluster | null;
-  /** Prints every method with an example. */
+  /** Prints every method with an example, grouped by task. */
   help(): void;
   /** Plays from the current step. Without an element, simulated time passes as fast as real time. */
   play(): void;
@@ -67,6 +74,11 @@ export interface RaftConsole {
    * does not win. It does not stop at `breakOn`.
    */
   elect(server: ConsoleServer): RaftEvent[];
+  /**
+   * The Sandbox's Split vote: lets several servers time out together, so that none gets a majority. It crashes nobody, and warns if
+   * the vote does not split, as under a working leader. It does not stop at `breakOn`.
+   */
+  splitVote(): RaftEvent[];
   /** Sets a key, as the client `console`. A number is stored as its text. */
   write(key: string | number, value: string | number, options?: { server?: ConsoleServer }): RaftEvent[];
   /** Reads a key, as the client `console`. The result appears in `cluster.history()`. */
@@ -77,6 +89,8 @@ export interface RaftConsole {
   restart(server: ConsoleServer): RaftEvent[];
   /** Cuts every link between different groups. */
   partition(groups: ConsoleServer[][]): RaftEvent[];
+  /** The Sandbox's Isolate: cuts every link of a server. `heal` reconnects it. */
+  isolate(server: ConsoleServer): RaftEvent[];
   /** Reconnects all links. Manual delivery stays on. */
   heal(): RaftEvent[];
   /** Makes a server take a snapshot and compact its log. */
@@ -89,6 +103,8 @@ export interface RaftConsole {
   leader(): number | null;
   /** The servers, as rows for `console.table`. */
   servers(): ServerState[];
+  /** Returns the state of a server. On a page, it also pauses playback and shows the server in the Inspect tab. */
+  inspect(server: ConsoleServer): ServerView;
   /** The messages in flight, as rows for `console.table`. */
   messages(): InFlightMessage[];
   /** The entries that the server has not compacted. */
@@ -212,7 +228,17 @@ export function createConsole(target: DebugTarget): RaftConsole {
       manualDelivery.restart();
     },
     timeout: (server) => act('timeout', (run) => run.timeout(id(server))),
-    elect: (server) => drive('elect', (it) => it.elect(shapes.server(id(server), 'server'))),
+    elect: (server) => drive('elect', (it) => it.stage({ kind: 'elect', server: shapes.server(id(server), 'server') })),
+    splitVote: (argument?: unknown) =>
+      drive('splitVote', (it) => {
+        // As a listener, it gets an event.
+        if (argument !== undefined && !(argument instanceof Event))
+          throw new RaftError(
+            'invalidArgument',
+            `splitVote chooses the candidates, and takes no argument, got ${is.describe(argument)}`,
+          );
+        it.stage({ kind: 'splitVote' });
+      }),
     write: (key, value, options = {}) =>
       act('write', (run) => run.client(CLIENT).put(asText(key), asText(value), withIds<object>(options))),
     read: (key, options = {}) => act('read', (run) => run.client(CLIENT).get(asText(key), withIds<object>(options))),
@@ -222,6 +248,12 @@ export function createConsole(target: DebugTarget): RaftConsole {
       act('partition', (run) =>
         run.partition((Array.isArray(groups) ? groups.map((it) => readServers(run, it)) : groups) as number[][]),
       ),
+    isolate: (server) =>
+      act('isolate', (run) => {
+        const isolated = run.inspect(id(server)).id;
+        const others = run.frame().servers.flatMap((other) => (other.id === isolated ? [] : other.id));
+        return run.partition([[isolated], others]);
+      }),
     heal: () => drive('heal', (it) => it.heal()),
     snapshot: (server) => act('snapshot', (run) => run.snapshot(id(server))),
     changeMembership: (change, options = {}) =>
@@ -232,6 +264,16 @@ export function createConsole(target: DebugTarget): RaftConsole {
     },
     leader: () => leaderOf(cluster().frame())?.id ?? null,
     servers: () => new ClusterState(cluster()).servers,
+    inspect(server) {
+      const view = withExample('inspect', () => cluster().inspect(id(server)));
+      const store = storeOf(target);
+      if (store) {
+        target.pause();
+        store.loader.commands.select(store, { kind: 'server', id: view.id });
+        store.showTab('inspect');
+      }
+      return view;
+    },
     messages: () => new ClusterState(cluster()).messages,
     log(server) {
       const { commitIndex } = cluster().inspect(id(server));

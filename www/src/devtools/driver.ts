@@ -5,19 +5,19 @@ import type { FrameLink } from '../engine/frame.js';
 import * as shapes from '../engine/shapes.js';
 import type { Action, ActOutcome, Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
+import type { DirectedMove } from '../model/directed-move.js';
 import { nextChange, type Stops } from '../moves/next-change/changes.js';
 import { direct } from '../moves/staging/direct.js';
-import { describeDirected } from '../narration/moves/staging/describe.js';
 import type { Breakpoints } from '../state/breakpoints.js';
 import { stepToChange } from '../state/next-change.js';
 import type { Store } from '../state/store.js';
+import { warnIfFailed } from './advice.js';
 import { warnIfLong } from './debug-run.js';
 import { isManual } from './manual-delivery.js';
 import type { DebugTarget } from './target.js';
 
 /** As in `Cluster.deliverAll`. */
 const MAX_DELIVERIES = 10_000;
-const ENGLISH = { tag: 'en', serverName: (id: number) => `S${id}` };
 
 export const storeOf = (target: DebugTarget): Store | null => (target.store?.() ?? null) as Store | null;
 
@@ -41,11 +41,10 @@ export class Driver {
   }
 
   /** A move cannot be resumed, so it runs past breakpoints. */
-  elect(server: number): void {
+  stage(move: DirectedMove): void {
     storeOf(this.#target)?.replay?.finish();
     this.#change(() => {
-      const move = direct(this.#cluster, { kind: 'elect', server });
-      if (move.outcome !== 'done') console.warn('%s', describeDirected(this.#cluster, move, ENGLISH).join(' '));
+      warnIfFailed(this.#cluster, direct(this.#cluster, move));
     });
   }
 

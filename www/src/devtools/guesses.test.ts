@@ -35,7 +35,7 @@ test('pause and node with a server name the call that was meant, once', async ()
   }
   expect(warnings).toEqual([
     expect.stringContaining('raft.cluster.pause(2)'),
-    expect.stringContaining('raft.cluster.inspect(2)'),
+    expect.stringContaining('raft.inspect(2)'),
   ]);
   expect(cluster.stateHash()).toBe(hash);
 });
@@ -106,6 +106,49 @@ test('elect rejects a wrong server, and says why a server cannot win', async () 
   expect(warnings).toEqual([expect.stringContaining('S1 cannot win')]);
 });
 
+test('under manual delivery, a failed move names the calls that release the messages', async () => {
+  const { raft } = await start();
+  raft.manual(true);
+  raft.tickServer(1, 300);
+  raft.elect(2);
+  raft.splitVote();
+  expect(warnings).toEqual(Array(2).fill(expect.stringMatching(/raft\.deliverAll\(\).*raft\.manual\(false\)/)));
+  raft.manual(false);
+  raft.elect(2);
+  expect(raft.leader()).toBe(2);
+});
+
+test.for(['crash', 'isolate'] as const)('splitVote warns under a leader, and works after %s', async (fault) => {
+  const { cluster, raft } = await start();
+  raft.elect(1);
+  expect(raft.splitVote().map(({ kind }) => kind)).not.toContain('crashed');
+  expect(raft.leader()).toBe(1);
+  expect(warnings).toEqual([expect.stringMatching(/working leader.*raft\.crash\('leader'\)/)]);
+  raft[fault]('leader');
+  const twin = await Cluster.load(cluster.save());
+  onTestFinished(() => twin.dispose());
+  raft.splitVote();
+  expect(
+    raft
+      .servers()
+      .map(({ role }) => role)
+      .slice(1),
+  ).toEqual(['candidate', 'candidate']);
+  direct(twin, { kind: 'splitVote' });
+  expect(cluster.traceHash()).toBe(twin.traceHash());
+  expect(warnings).toHaveLength(1);
+});
+
+test('isolate, inspect and splitVote reject wrong arguments with an example, and change nothing', async () => {
+  const { cluster, raft } = await start();
+  for (const name of ['isolate', 'inspect'] as const)
+    for (const server of [undefined, null, 0, 9, 1.5, 'two', 'leader', [1, 2]])
+      expect(() => raft[name](server as never)).toThrow(`Example: raft.${name}(`);
+  expect(() => Reflect.apply(raft.splitVote, raft, [1, 3])).toThrow('Example: raft.splitVote()');
+  expect(raft.inspect('S2')).toEqual(cluster.inspect(2));
+  expect(cluster.view().headStep).toBe(0);
+});
+
 test('nextChange stops at breakOn', async () => {
   const { raft } = await start();
   raft.elect(1);
@@ -125,6 +168,13 @@ test('in a browser, a call or a loop of calls prints one line', async () => {
     expect.stringMatching(/^S1 is down.*now at step 1\)$/),
     expect.stringMatching(/^S2 wins the election.*\(50 calls, \d+ events, now at step 51\)$/),
   ]);
+});
+
+test('help starts with five calls, and groups the others by task', async () => {
+  (await start()).raft.help();
+  const groups = lines[0]?.split('\n\n') ?? [];
+  expect(groups[0]?.match(/(?<=raft\.)\w+/g)).toEqual(['nextChange', 'elect', 'write', 'crash', 'servers']);
+  expect(groups.find((group) => group.startsWith('== Inject faults'))).toContain('raft.isolate(2)');
 });
 
 test('help fits into 60 columns', async () => {
