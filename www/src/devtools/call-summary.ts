@@ -1,7 +1,11 @@
 // A browser's console shows a result as `[RaftEvent, RaftEvent, …]`, so one printed line says what happened.
 
-import type { Action } from '../engine.js';
+import type { EventData } from '../catalog/types.js';
+import type { Action, Cluster } from '../engine.js';
+import { en } from '../i18n/en/index.js';
 import { bracketOf } from '../model/move-notes.js';
+import { describeElection } from '../narration/steps/elections.js';
+import { Step } from '../narration/steps/step.js';
 import { describeEvent, type RaftEvent } from './values.js';
 
 /** Calls that follow each other within this time share a line. */
@@ -26,20 +30,31 @@ function rankOf({ kind }: RaftEvent): number {
 
 const isQuotable = ({ kind, data }: RaftEvent): boolean => kind !== 'acted' || !bracketOf(data as Action);
 
+/** A `voteDenied` event gives the same reason for a leader and for its followers. The page's sentence tells them apart. */
+function sentenceOf(cluster: Cluster, event: RaftEvent): string {
+  const denial = event.kind === 'voteDenied' ? (event.data as EventData['voteDenied']) : undefined;
+  const sentence = denial?.reason.type === 'leaderAlive' && describeElection(new Step(cluster, event.step, en));
+  return sentence ? sentence.en.replace(/\.$/, '') : describeEvent(event);
+}
+
 export class CallSummary {
   #calls = 0;
   #total = 0;
   /** The latest events of the highest rank. */
   #quoted: RaftEvent[] = [];
+  /** Written at once, because the run may change before the line is printed. */
+  #sentences = new WeakMap<RaftEvent, string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** Adds a call that ended at `step`, and returned `events` out of `total`. */
-  add(step: number, events: readonly RaftEvent[], total: number): void {
+  add(cluster: Cluster, step: number, events: readonly RaftEvent[], total: number): void {
     // In Node, the standard output belongs to the program.
     if (!('document' in globalThis)) return;
     const all = [...this.#quoted, ...events.filter(isQuotable)];
     const highest = Math.max(...all.map(rankOf));
     this.#quoted = all.filter((event) => rankOf(event) === highest).slice(-MAX_QUOTED);
+    for (const event of this.#quoted)
+      if (!this.#sentences.has(event)) this.#sentences.set(event, sentenceOf(cluster, event));
     this.#calls++;
     this.#total += total;
     clearTimeout(this.#timer);
@@ -47,7 +62,7 @@ export class CallSummary {
   }
 
   #print(step: number): void {
-    const text = this.#quoted.map(describeEvent).join('; ') || 'Nothing changed';
+    const text = [...new Set(this.#quoted.map((event) => this.#sentences.get(event)))].join('; ') || 'Nothing changed';
     const events = this.#total === 1 ? '1 event' : `${this.#total} events`;
     console.info('%s', `${text} (${this.#calls > 1 ? `${this.#calls} calls, ` : ''}${events}, now at step ${step})`);
     this.#calls = 0;

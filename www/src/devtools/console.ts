@@ -190,7 +190,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
     // A seek from a paused debugger may have gone back.
     const total = Math.max(0, until - since);
     if (total > MAX_EVENTS) advice.eventsOmitted(since, events.length, total);
-    if (!isSilent) summary.add(step, events, total);
+    if (!isSilent) summary.add(run, step, events, total);
     return events;
   };
 

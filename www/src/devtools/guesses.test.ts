@@ -3,8 +3,10 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { attach } from '../devtools.js';
 import { Cluster, RaftError } from '../engine.js';
+import { en } from '../i18n/en/index.js';
 import { nextChange } from '../moves/next-change/changes.js';
 import { direct } from '../moves/staging/direct.js';
+import { describeStep } from '../narration/steps/describe-step.js';
 
 let warnings: string[];
 let lines: string[];
@@ -168,6 +170,24 @@ test('in a browser, a call or a loop of calls prints one line', async () => {
     expect.stringMatching(/^S1 is down.*now at step 1\)$/),
     expect.stringMatching(/^S2 wins the election.*\(50 calls, \d+ events, now at step 51\)$/),
   ]);
+});
+
+test.for([1, 3])('the line about a vote request that S%i ignores has the page’s reason', async (voter) => {
+  const cluster = await Cluster.create({ servers: 3, seed: 4, rules: { preVote: false } });
+  onTestFinished(() => cluster.dispose());
+  const raft = attach(cluster);
+  raft.elect(1);
+  raft.run(100);
+  raft.timeout(2);
+  vi.useFakeTimers();
+  vi.stubGlobal('document', {});
+  const denial = raft.deliver({ kind: 'RequestVote', from: 2, to: voter }).find(({ kind }) => kind === 'voteDenied');
+  const onPage = describeStep(cluster, denial?.step ?? 0, en);
+  raft.seek(0);
+  vi.runAllTimers();
+  expect(denial?.text).toContain('recently heard from a leader');
+  expect(lines).toEqual([expect.stringContaining(onPage.slice(0, -1))]);
+  expect(lines[0]?.includes('heard from')).toBe(voter !== 1);
 });
 
 test('help starts with five calls, and groups the others by task', async () => {

@@ -2,9 +2,6 @@
 
 import type { Cluster, EventView, LogEntryView, MessageView, ServerView } from '../engine.js';
 
-/** The language of the console, for the page's sentences. */
-export const ENGLISH = { tag: 'en', serverName: (id: number): string => `S${id}` };
-
 /** A value with a one-line text, which the custom formatter shows. */
 export abstract class ConsoleValue {
   abstract toString(): string;
