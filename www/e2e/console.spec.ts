@@ -54,7 +54,7 @@ test('isolate and inspect do what the menu of a server does', async () => {
 
   await page.getByRole('tab', { name: 'Algorithm' }).click();
   await expect(page.evaluate(() => raft.inspect(3).id)).resolves.toBe(3);
-  await page.getByRole('tabpanel', { name: 'Inspect' }).getByRole('heading', { name: /^S3/ }).first().waitFor();
+  await page.getByRole('tabpanel', { name: 'Inspect' }).getByText('Server 3').first().waitFor();
   expect(problems).toEqual([]);
 });
 

@@ -122,7 +122,7 @@ test.for([
   await page.waitForFunction(() => Reflect.get(window, 'raft')?.debugRun);
   await page.evaluate(() => Object.defineProperty(navigator, 'userAgent', { value: 'Gecko/20100101 Firefox/153.0' }));
   await page.evaluate('raft.seek(0); raft.manual(true); raft.tickServer(1, 300); raft.debugRun()');
-  const advice = page.locator('.sentence').getByText(/reload with the Debugger tab open.*the console evaluates/);
+  const advice = page.locator('.sentence').getByText(/reload with the Debugger tab open.*The console evaluates/);
   await expect.poll(() => isShown(advice)).toBe(true);
   await expect.poll(() => advice.evaluate((node) => node.scrollHeight - node.clientHeight)).toBe(0);
   await expect.poll(() => page.locator('#playground .notice').textContent()).toBe('');

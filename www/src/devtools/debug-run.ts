@@ -21,8 +21,8 @@ const IS_ON = {
   zh: '已开启“在 Rust 断点处暂停”。请在 Rust 文件中设置断点（Ctrl+P 或 Cmd+P），然后单步执行或投递消息。',
 };
 const IS_ON_IN_FIREFOX = {
-  en: 'Rust breakpoints are on. If Ctrl+P finds no Rust file, reload with the Debugger tab open, and switch them on again. At a pause, the console evaluates Rust’s variables.',
-  zh: '已开启 Rust 断点。若 Ctrl+P 找不到 Rust 文件，请打开“调试器”标签页后刷新，再重新开启。暂停时可在控制台中对 Rust 变量求值。',
+  en: 'Rust breakpoints: if you find no Rust file, reload with the Debugger tab open. The console evaluates Rust’s variables.',
+  zh: '已开启 Rust 断点。若找不到 Rust 文件，请打开“调试器”标签页后刷新。控制台可对 Rust 变量求值。',
 };
 const TURN_OFF = { en: 'Turn off', zh: '关闭' };
 const pausedIn = (step: number) => ({
