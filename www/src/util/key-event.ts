@@ -1,6 +1,3 @@
-/** macOS and iOS, which have Option and Cmd. */
-export const isApple = (): boolean => /^(Mac|iP)/.test(globalThis.navigator?.platform);
-
 /**
  * Whether a key belongs to an input method's composition. Every key handler ignores such a key. Safari ends the composition before
  * it sends the last key, so only `keyCode` marks that one.
@@ -14,5 +11,6 @@ export const isComposing = (event: KeyboardEvent): boolean => event.isComposing 
 export const hasModifier = (event: KeyboardEvent): boolean =>
   event.metaKey ||
   (event.altKey
-    ? !/^[!-~]$/.test(event.key) || (isApple() ? event.ctrlKey : !event.getModifierState('AltGraph'))
+    ? !/^[!-~]$/.test(event.key) ||
+      (/Mac|iP/.test(navigator.platform) ? event.ctrlKey : !event.getModifierState('AltGraph'))
     : event.ctrlKey);
