@@ -65,6 +65,7 @@ const chunkFileNames = ({ name, facadeModuleId }: { name: string; facadeModuleId
 /** What every element needs, and other entries too. It must not need a document. What these import goes with them. */
 const COMMON = new RegExp(
   `/src/(${[
+    'util/shorten',
     'i18n/(index|numbers|ranges)',
     'engine/(frame|link|run|telling|references|seek-ahead|settled-change)',
     'model/(display|event-facts|figure|highlight|index|invariants|majority|reasons|rules|spares|stale-reads|story|tabs)',
