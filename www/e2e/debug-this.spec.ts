@@ -1,6 +1,6 @@
 // "Debug this" beside the step's sentence, in the room that docked developer tools leave.
 
-import type { Locator, Page } from 'playwright-core';
+import type { Locator, Page, Route } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { REFUSAL, readBreakpoint } from '../../tools/scripts/site/landing-rust.mjs';
 import { attachDebugger, breakpointRange, mappedRanges } from './debugger.js';
@@ -149,4 +149,62 @@ test('the button is absent on a phone and while the run plays', async () => {
   await button(page).waitFor();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(() => button(page).count()).toBe(0);
+});
+
+async function openPaused() {
+  const { page, problems } = await site.visit('#servers=3&seed=4', { viewport: RIGHT, reducedMotion: 'reduce' });
+  await page.waitForFunction(() => Reflect.get(window, 'raft')?.debugRun);
+  await page.evaluate('raft.seek(0); document.fonts.ready');
+  return { page, problems };
+}
+
+async function makeLeader(page: Page, server: number): Promise<void> {
+  await page.locator(`#playground [data-server="${server}"]`).click();
+  await page.getByRole('menuitem', { name: 'Make leader' }).click();
+}
+
+test('the button is there when an untouched run is paused, and after an action', async () => {
+  const { page } = await openPaused();
+  await page.evaluate('raft.play(); raft.cluster.advance(500); raft.refresh(); raft.pause()');
+  await page.locator('.narration').getByRole('button', { name: 'Debug this' }).waitFor();
+  await page.locator('#playground [data-do="write"]').click();
+  await page.locator('.narration b').waitFor();
+  await expect.poll(() => isShown(button(page))).toBe(true);
+});
+
+test.for([
+  ['won', '', 'becomeLeader'],
+  ['refused', 'raft.elect(1); raft.crash(3); raft.run(100); raft.crash(1); raft.restart(3)', 'voteDenied'],
+])('after Make leader, it leads to the line that %s', { tags: 'chromium' }, async ([, setUp, kind]) => {
+  const { page, problems } = await openPaused();
+  await page.evaluate(`${setUp}; 0`);
+  await makeLeader(page, 3);
+  const sentence = page.locator('.narration b');
+  await sentence.waitFor();
+  const source = await page.evaluate<object>(`raft.source(raft.last('${kind}'))`);
+  const position = () => page.evaluate('raft.cluster.frame().header.step');
+  const end = await position();
+  const cdp = await page.context().newCDPSession(page);
+  const { pauseAfter, rangeOf } = await attachDebugger(cdp);
+  await pauseAfter(() => button(page).click());
+  const inRust = await pauseAfter(() => cdp.send('Debugger.stepOut'));
+  const ranges = await mappedRanges(site.url);
+  expect(rangeOf(inRust, ranges)).toMatchObject(source);
+  await cdp.send('Debugger.resume');
+  await page.locator('.sentence').getByText('was repeated').waitFor();
+  await expect.poll(position).toBe(end);
+  expect(problems).toEqual([]);
+});
+
+test.for(['assets/debug-*.js', 'raft_debug_bg.wasm'])('a change of branch cancels it while %s loads', async (file) => {
+  const { page, problems } = await openPaused();
+  await page.evaluate('raft.elect(1); raft.seek(0); raft.elect(2); 0');
+  const held: Route[] = [];
+  await page.route(`**/${file}`, (route) => void held.push(route), { times: 1 });
+  await button(page).click();
+  await expect.poll(() => held.length).toBe(1);
+  await page.evaluate('raft.cluster.switchBranch(0)');
+  await held[0]?.continue();
+  await page.locator('.notice', { hasText: 'Debugging was cancelled' }).waitFor();
+  expect(problems).toEqual([]);
 });

@@ -15,7 +15,7 @@ async function open(path = '#servers=5&seed=1&preset=paper', options: VisitOptio
   return visit;
 }
 
-const line = async () => (await element.locator('.narration').innerText()).trim();
+const line = async () => (await element.locator('.narration').innerText()).replace(/^Debug this/, '').trim();
 const stepLine = async () =>
   (await element.locator('.step-line').innerText()).replace(/^Debug this\s*/, '').replace(/\s+/g, ' ');
 const click = (name: string | RegExp) => element.getByRole('button', { name, exact: true }).first().click();

@@ -3,6 +3,7 @@
 import type { Cluster } from '../engine.js';
 import { eventOfRule, explainStep } from '../model/algorithm/explain.js';
 import type { Commands } from '../model/commands.js';
+import { decisionOfMove } from './deciding-event.js';
 import { isFirefox } from './probe.js';
 import { pauseTimer } from './reader/pause-timer.js';
 import { eventOf } from './source.js';
@@ -16,9 +17,11 @@ export interface DebugThis {
   run(): boolean;
 }
 
-/** `null` for a step without events. */
+/** `null` for a step without events. The last step of a staging move stands for the step that decided the move. */
 export async function prepareDebugThis(cluster: Cluster, target: Commands['debug']): Promise<DebugThis | null> {
   if ('step' in target) {
+    const ofMove = decisionOfMove(cluster, target.step);
+    if (ofMove) return prepareDebugThis(cluster, ofMove);
     const explanation = explainStep(cluster, target.step);
     const event = eventOfRule(explanation, explanation.decided);
     if (event === undefined || target.step === 0) return null;

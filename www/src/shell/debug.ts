@@ -2,41 +2,62 @@ import type { Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
 import type { Commands } from '../model/commands.js';
 import { loadModule } from '../state/failure.js';
-import { needing, paused } from '../state/playback-commands.js';
 import type { Store } from '../state/store.js';
 import { moveTo, positionOf } from '../state/story/pacing.js';
 import { pacedRun } from '../state/story/story.js';
+import type { BranchStep } from '../state/undo-stack.js';
 import { TEXT_INTERVAL_MS } from './scheduler.js';
 
 const MAX_FRAME_MS = 500;
 
-/** The command of every "Debug this" button. Given a step instead of an event, it stops at the rule that decided that step. */
-export const debug = paused(
-  needing(
-    'cluster',
-    ({ store, run }, target: Commands['debug']) => void store.report(repeatStep(store, run, target).then(() => '')),
-  ),
-);
+const CANCELLED = {
+  en: 'Debugging was cancelled, because the page now shows another step or branch.',
+  zh: '页面已切换到其他步骤或分支，本次调试已取消。',
+};
 
-async function repeatStep(store: Store, run: Cluster, target: Commands['debug']): Promise<void> {
+/** The number of the latest request, which replaces one that is still downloading. */
+const requests = new WeakMap<Store, number>();
+
+/**
+ * The command of every "Debug this" button. Given a step instead of an event, it stops at the rule that decided that step.
+ * `shown` is where the run was at the press. If it moves during the downloads, `target` may name something else, so the
+ * request is cancelled. Resolves to a notice for the user.
+ */
+export async function debug(store: Store, run: Cluster, shown: BranchStep, target: Commands['debug']): Promise<string> {
+  const request = (requests.get(store) ?? 0) + 1;
+  requests.set(store, request);
+  const isLatest = (): boolean => store.cluster === run && requests.get(store) === request;
+  const isAt = (step: number): boolean => {
+    const now = isLatest() && !store.player?.playing ? run.frame().header : null;
+    return now?.branch === shown.branch && now.step === step;
+  };
+  const cancel = (): string => (isLatest() ? store.t.words(CANCELLED) : '');
+  const advise = (text: string): string => {
+    store.set({ notice: { text, problem: false, isDebugAdvice: true } });
+    return '';
+  };
+
   const t = await withPanelWords(store.t);
-  const advise = (text: string): void => store.set({ notice: { text, problem: false, isDebugAdvice: true } });
+  if (!isAt(shown.step)) return cancel();
+  if (store.storyPlayer) store.storyPlayer.hasBegun = true;
   advise(t.debugLoading);
   const { prepareDebugThis } = await loadModule(import('../devtools/debug-this.js'));
+  if (!isAt(shown.step)) return cancel();
   const prepared = await prepareDebugThis(run, target);
+  if (!isAt(shown.step)) return cancel();
   if (!prepared) return advise(t.debugNoEvent);
-  if (store.cluster !== run) return;
   const { step, pause } = prepared;
   const goBack = showStep(store, run, step);
   try {
     advise({ line: t.debugAtLine(step), handler: t.debugPaused(step), firefox: t.debugInFirefox }[pause]);
     // Let the page draw first, because it cannot while the debugger has paused it.
     await waitForPaint();
+    if (!isAt(step)) return cancel();
     if (!prepared.run()) return advise(t.debugNeedsTools);
   } finally {
     goBack();
   }
-  advise(store.workbench.breakpoints.stopsInRust ? t.debugDone(step) : `${t.debugDone(step)} ${t.debugRunHint}`);
+  return advise(store.workbench.breakpoints.stopsInRust ? t.debugDone(step) : `${t.debugDone(step)} ${t.debugRunHint}`);
 }
 
 /** Moves the run to a step. Returns a function that moves it back, unless the user has moved it since. */

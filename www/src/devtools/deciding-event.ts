@@ -1,0 +1,36 @@
+// What "Debug this" debugs at the end of a staging move. The move's last step is only a note, and runs no Raft.
+
+import type { Cluster, EventView } from '../engine.js';
+import type { Commands } from '../model/commands.js';
+import type { RecordedMove } from '../model/directed-move.js';
+import { isVisibleStep, stateAt } from '../model/step-events.js';
+import { directedMoves } from '../moves/staging/recorded.js';
+
+/** The event that decided the move that ends at `step`, or else its last step that shows something. `undefined` if there is neither. */
+export function decisionOfMove(cluster: Cluster, step: number): Commands['debug'] | undefined {
+  const recorded = directedMoves(cluster).find(({ end }) => end === step);
+  if (!recorded) return undefined;
+  const event = decidingEvent(cluster, recorded);
+  if (event) return { event: event.id };
+  for (let last = step - 1; last > recorded.begin; last--) if (isVisibleStep(cluster, last)) return { step: last };
+  return undefined;
+}
+
+function decidingEvent(cluster: Cluster, { move, outcome, begin, end }: RecordedMove): EventView | undefined {
+  const since = stateAt(cluster, begin).frame().header.events;
+  const state = stateAt(cluster, end);
+  const limit = state.frame().header.events - since;
+  const latest = (kinds: EventView['kind'][], server: number) => state.lastEvents({ since, kinds, server })[0];
+  if (move.kind === 'replicate') return latest(['entriesAppended', 'snapshotInstalled'], move.server);
+  if (move.kind === 'elect' && outcome === 'done') return latest(['becomeLeader'], move.server);
+
+  const refusals = state
+    .lastEvents({ since, limit, kinds: ['voteDenied'] })
+    .flatMap((event) => (event.kind === 'voteDenied' ? event : []))
+    .filter(({ data }) => move.kind === 'splitVote' || data.candidate === move.server);
+  const reason = move.kind === 'splitVote' ? 'alreadyVoted' : outcome;
+  const refusal = refusals.find(({ data }) => data.reason.type === reason) ?? refusals[0];
+  return (
+    refusal ?? (move.kind === 'elect' ? latest(['becomePreCandidate', 'becomeCandidate'], move.server) : undefined)
+  );
+}
