@@ -4,11 +4,13 @@ import type { Breakpoints, RepeatStep } from '../state/breakpoints.js';
 import type { Store } from '../state/store.js';
 import { isPaused, warnIfPaused } from './paused-step.js';
 import { isFirefox } from './probe.js';
+import { repeatStepsAndMoves } from './repeat-moves.js';
 import { Shadow } from './shadow.js';
 
 const HINT =
   'Every step now stops at breakpoints in Rust. Open a file such as replication.rs (Ctrl+P or Cmd+P), and click a line number.\n' +
-  'Seeks never stop, and neither do raft.cluster.step, advance and runUntil: use Play, raft.step or raft.tick.';
+  'These do not stop: seeks, such as the timeline, Undo and Redo; calls from a paused debugger or an event listener; and ' +
+  'raft.cluster.step, advance, advanceTo, runUntil and runScript. Use Play, raft.step or raft.tick instead.';
 
 const SLOW =
   'With debugRun, each step is repeated in the debug engine, so this call can block the page for a long time. ' +
@@ -42,7 +44,9 @@ export async function setDebugRun(breakpoints: Breakpoints, on: boolean, store?:
   } else if (!breakpoints.stopsInRust) {
     const shadow = await Shadow.create();
     if (!isWanted.get(breakpoints)) return;
-    breakpoints.repeatSteps(repeatIn(shadow, breakpoints, store));
+    repeatStepsAndMoves(breakpoints, repeatIn(shadow, breakpoints, store), (steps) =>
+      warnIfLong(breakpoints, { steps }),
+    );
     console.info('%s', isFirefox() ? `${HINT}\n${IS_ON_IN_FIREFOX.en}` : HINT);
     store?.say('');
   }

@@ -40,12 +40,11 @@ export class Driver {
     });
   }
 
-  /** A move cannot be resumed, so it runs past breakpoints. */
+  /** A move cannot be resumed, so it runs past `breakOn`. */
   stage(move: DirectedMove): void {
     storeOf(this.#target)?.replay?.finish();
-    this.#change(() => {
-      warnIfFailed(this.#cluster, direct(this.#cluster, move));
-    });
+    const cluster = this.#cluster;
+    this.#change(() => this.#breakpoints.move(cluster, () => warnIfFailed(cluster, direct(cluster, move))));
   }
 
   nextChange(stops: Stops): void {

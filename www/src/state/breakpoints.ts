@@ -43,6 +43,9 @@ export interface BreakpointHooks {
  */
 export type RepeatStep = (cluster: Cluster, action?: Action) => boolean;
 
+/** Calls `work`, which steps the cluster directly, and returns its result. */
+export type RunMove = <T>(cluster: Cluster, work: () => T) => T;
+
 interface Breakpoint {
   id: number;
   hooks: BreakpointHooks | undefined;
@@ -77,17 +80,14 @@ export class Breakpoints {
   #unreportedHit: Hit | null = null;
   #repeat: RepeatStep | null = null;
   #stopRepeatingActions: (() => void) | undefined;
-  #pauseRequests = 0;
+  #runMove: RunMove | undefined;
+  /** How often a script has asked the run to pause. */
+  pauseRequests = 0;
   /** What `RepeatStep` returned for the last step. If it is true, a call that executes several steps stops early. */
   isInterrupted = false;
 
-  /** How often a script has asked the run to pause. */
-  get pauseRequests(): number {
-    return this.#pauseRequests;
-  }
-
   requestPause(): void {
-    this.#pauseRequests++;
+    this.pauseRequests++;
   }
 
   /** Whether each step also runs in the debug engine. */
@@ -95,10 +95,14 @@ export class Breakpoints {
     return this.#repeat !== null;
   }
 
-  /** Calls `repeat` after each step and each action, also in later runs, but never for a seek. `null` ends that. */
-  repeatSteps(repeat: RepeatStep | null): void {
+  /**
+   * Calls `repeat` after each step and each action, also in later runs, but never for a seek. Moves go through
+   * `runMove`. `null` ends both.
+   */
+  repeatSteps(repeat: RepeatStep | null, runMove?: RunMove): void {
     const run = this.#cluster;
     this.#repeat = repeat;
+    this.#runMove = runMove;
     this.#stopRepeatingActions?.();
     this.#stopRepeatingActions =
       repeat && can(run, 'cluster') ? run.onAction((action) => this.#repeatStep(run, action)) : undefined;
@@ -145,7 +149,7 @@ export class Breakpoints {
     const counts = new Map(all.map(({ id, hits }) => [id, hits]));
     if (this.#cluster) this.#hitsByRun.set(this.#cluster, { counts, latest: this.#latest });
     this.#cluster = cluster;
-    this.repeatSteps(this.#repeat);
+    this.repeatSteps(this.#repeat, this.#runMove);
     const before = this.#hitsByRun.get(cluster);
     for (const breakpoint of all) breakpoint.hits = before?.counts.get(breakpoint.id) ?? 0;
     this.#latest = before?.latest ?? null;
@@ -242,6 +246,14 @@ export class Breakpoints {
     const result = work();
     if (armed.length > 0) this.#countHits(cluster, armed, cluster.events({ since, limit: MAX_EVENTS }));
     return result;
+  }
+
+  /**
+   * Calls `work`, which steps the cluster directly. Its steps count no hits, but they stop at breakpoints in Rust. If the
+   * user pauses the run there, it stays at that step.
+   */
+  move<T>(cluster: Cluster, work: () => T): T {
+    return this.#runMove ? this.#runMove(cluster, work) : work();
   }
 
   /** Like `Cluster.advanceTo`, but stops right after the step at which a breakpoint is hit, or after which `isDone` is true. */

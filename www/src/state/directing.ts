@@ -19,7 +19,7 @@ import { replayMove } from './move-replay.js';
 import type { Store } from './store.js';
 import { newRunView } from './ui-state.js';
 
-/** Computes the move as one step of the undo stack, and then replays it if `isAnimated`. */
+/** Computes the move as one step of the undo stack, and then replays it: for the debugger, or else if `isAnimated`. */
 export function makeMove(store: Store, { crashesLeader, ...move }: Commands['direct'], isAnimated: boolean): void {
   store.replay?.finish();
   const { cluster: run, player } = store;
@@ -32,9 +32,14 @@ export function makeMove(store: Store, { crashesLeader, ...move }: Commands['dir
     if (crashed) run.crash(crashed);
     return direct(run, move);
   };
-  const recorded = undo.act(run, record, { goal });
-  const made: UserMove = { step, actions: [] };
-  noteMove(run, made, narratorOf(run, recorded, made, crashed));
+  const { breakpoints } = store.workbench;
+  const isDebugged = breakpoints.stopsInRust;
+  const recorded = breakpoints.move(run, () => {
+    const result = undo.act(run, record, { goal });
+    const made: UserMove = { step, actions: [] };
+    noteMove(run, made, narratorOf(run, result, made, crashed));
+    return result;
+  });
   store.say('');
   if (run.frame().header.branch !== branch) {
     sayForked({ store, run, player });
@@ -42,7 +47,7 @@ export function makeMove(store: Store, { crashesLeader, ...move }: Commands['dir
     if (selection?.kind === 'message') store.set({ selection: newRunView().selection });
   }
   const isFirstViolation = violations === 0 && run.frame().header.violations > 0;
-  if (isAnimated) replayMove({ store, run, player }, recorded);
+  if (isAnimated && !isDebugged) replayMove({ store, run, player }, recorded);
   if (isFirstViolation) player.pause();
   store.changed();
 }
