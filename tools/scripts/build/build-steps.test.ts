@@ -8,6 +8,8 @@ import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { LateManual } from './late-manual.mjs';
 import { at, sourceOf } from './paths.mjs';
+import { Progress } from './progress.mjs';
+import { run } from './run.mjs';
 import { forget, isCurrent, rebuild } from './stamp.mjs';
 import { step } from './step.mjs';
 
@@ -96,8 +98,42 @@ test('in a log, only a long step says that it has begun', async () => {
     write.mockRestore();
   });
   await step('fonts', () => {});
-  await step('engine', () => vi.advanceTimersByTime(60_000));
+  await step('engine', () => vi.advanceTimersByTime(10_000));
   expect(write.mock.calls.join('')).toMatch(/^✓ fonts: .*\n… engine: started\n✓ engine: .*\n$/);
+});
+
+test('each long step says at least once a minute how far its own programs have come', async () => {
+  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  onTestFinished(() => {
+    vi.useRealTimers();
+    write.mockRestore();
+  });
+  const print = (text: string) => run(process.execPath, ['-e', `console.error(${JSON.stringify(text)})`]);
+  await step('engine', async () => {
+    await print('   Compiling serde v1.0.0\n   Compiling raft-core v0.1.10');
+    await step('tests', async () => {
+      await print('test a ... ok\ntest b ... ignored\ntest c ... ok');
+      vi.advanceTimersByTime(60_000);
+    });
+  });
+  vi.advanceTimersByTime(60_000);
+  expect(write.mock.calls.join('').match(/….*\)/g)).toEqual([
+    '… engine: compiling raft-core, after 1 other crate (45 s)',
+    '… tests: 2 tests done (45 s)',
+  ]);
+});
+
+test.for([
+  ['', 'still running'],
+  ['    Checking raft-sim v0.1.10\n    Finished `dev` profile', '1 crate compiled'],
+  ['   Compiling raft-sim v0.1.10\n    Finished `test` profile\n        PASS [   0.1s] (1/9) a', '1 test done'],
+  [' ✓ |unit| a.test.ts (12 tests | 3 skipped) 5ms\n   ✓ a slow one (2 tests) 400ms', '9 tests done'],
+  [' ❯ |e2e| a.spec.ts (4 tests | 1 failed) 5ms\n ↓ |e2e| b.spec.ts (2 tests | 2 skipped)', '4 tests done'],
+])('progress is read from the output of Cargo, nextest and Vitest (%#)', ([output = '', expected]) => {
+  const progress = new Progress();
+  for (const line of output.split('\n')) progress.read(line);
+  expect(progress.describe()).toBe(expected);
 });
 
 test('a module that the build names must exist', () => {

@@ -3,7 +3,9 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { stripVTControlCharacters } from 'node:util';
 import { at, root } from './paths.mjs';
+import { currentProgress } from './progress.mjs';
 
 /** A program that ended badly; `output` is everything it said. */
 export class CommandFailed extends Error {
@@ -46,8 +48,12 @@ export function run(program, args = [], { env = {}, cwd = root, timeoutMs, inher
     const chunks = [];
     child.stdout?.on('data', (chunk) => chunks.push(chunk));
     child.stderr?.on('data', (chunk) => chunks.push(chunk));
-    for (const input of echo && child.stdout && child.stderr ? [child.stdout, child.stderr] : [])
-      createInterface({ input }).on('line', (line) => echo?.test(line) && console.log(`✗ ${line.trim()}`));
+    const progress = currentProgress.getStore();
+    for (const input of child.stdout && child.stderr ? [child.stdout, child.stderr] : [])
+      createInterface({ input }).on('line', (line) => {
+        progress?.read(stripVTControlCharacters(line));
+        if (echo?.test(line)) console.log(`✗ ${line.trim()}`);
+      });
     child.on('error', (error) => reject(new CommandFailed(command, error.message, '')));
     child.on('close', (code, signal) => {
       const output = Buffer.concat(chunks).toString();

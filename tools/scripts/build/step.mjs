@@ -1,5 +1,6 @@
 // One line for each step, one sentence for each missing prerequisite.
 
+import { currentProgress, Progress } from './progress.mjs';
 import { CommandFailed } from './run.mjs';
 
 /** Something that only the user can provide; the message says what to do. */
@@ -9,6 +10,8 @@ const terminal = process.stdout.isTTY;
 
 /** A log has no status line, so a step that takes longer than this says that it has begun. */
 const LONG_STEP_MS = 3000;
+/** How often a step says how far it has come. */
+const PROGRESS_MS = 45_000;
 
 /** Prints a text in place of the status line. @param {string} text */
 export const print = (text) => process.stdout.write(terminal ? `\r\x1b[K${text}` : text);
@@ -62,14 +65,18 @@ export async function step(name, work) {
   open.add(name);
   show();
   const notice = terminal ? undefined : setTimeout(() => show(`… ${name}: started`), LONG_STEP_MS).unref();
+  const progress = new Progress();
+  const report = () => show(`… ${name}: ${progress.describe()} (${duration(performance.now() - start)})`);
+  const reports = setInterval(report, PROGRESS_MS).unref();
   const close = (mark) => {
     clearTimeout(notice);
+    clearInterval(reports);
     open.delete(name);
     if (open.size === 0) for (const signal of SIGNALS) process.off(signal, reportInterruption);
     show(`${mark} ${name}: ${text} (${duration(performance.now() - start)})`);
   };
   try {
-    const result = await work((note) => {
+    const result = await currentProgress.run(progress, work, (note) => {
       text = note;
     });
     close('✓');

@@ -76,7 +76,10 @@ const FAILED_TEST = /^ *(FAIL|TIMEOUT|SIG[A-Z]+) \[|^test .* FAILED$/;
  */
 export async function tests(full) {
   const runner = hasNextest()
-    ? { command: ['nextest', 'run', '--status-level=fail'], slow: ['--run-ignored=all', '-E', 'not test(nightly_)'] }
+    ? {
+        command: ['nextest', 'run', '--status-level=pass', '--failure-output=final'],
+        slow: ['--run-ignored=all', '-E', 'not test(nightly_)'],
+      }
     : { command: ['test'], slow: ['--', '--include-ignored', '--skip', 'nightly_'] };
   /** @type {(...args: string[]) => Promise<string>} */
   const test = (...args) =>
