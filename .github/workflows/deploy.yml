@@ -1,4 +1,4 @@
-# Publishes main on GitHub Pages once `npm test` and the browser tests of the built site have passed.
+# Publishes main on GitHub Pages once the tests of test.yml and the browser tests of the built site have passed.
 name: deploy
 
 on:

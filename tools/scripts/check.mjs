@@ -1,4 +1,4 @@
-// npm run check: checks what has changed since the last commit, or since the one that is named. `npm test` stays the gate.
+// npm run check: checks what has changed since the last commit, or since the one that is named.
 
 import { existsSync } from 'node:fs';
 import { at } from './build/paths.mjs';
@@ -39,6 +39,13 @@ main(async () => {
   const [present, tested] = [existing(files), existing(plan.tested)];
   await setUp({ quick: true });
   if (plan.rust) await ensureRustComponents();
+  /** @type {string[]} */
+  let slowFiles = [];
+  const unitTests = async () => {
+    const output = await web.relatedUnitTests(tested);
+    slowFiles = web.filesWithSlowTests(output);
+    return output;
+  };
   await together(
     async () => {
       if (present.length > 0) await check('biome', () => web.lintFiles(present));
@@ -52,10 +59,14 @@ main(async () => {
       if (plan.xtask) await check('clippy for xtask', rust.clippyXtask);
       if (plan.xtask) await check('tests of xtask', rust.xtaskTests);
     },
-    async () => tested.length > 0 && check('unit tests', () => web.relatedUnitTests(tested)),
+    async () => tested.length > 0 && check('unit tests', unitTests),
   );
   console.log(`\n${tally.passed} passed, ${tally.failed} failed`);
   console.log(`Left out: ${new Intl.ListFormat('en-GB').format(plan.leftOut)}. \`npm test\` runs them.`);
-  console.log('The slow tests run only in `npm run test:full`.');
+  if (slowFiles.length > 0)
+    console.log(
+      `CI also runs the slow unit tests. To run those that import what you changed:\n  npx vitest run --project unit --tags-filter '${web.SLOW_UNIT_TESTS}' ${slowFiles.join(' ')}`,
+    );
+  console.log('The other slow tests run only in `npm run test:full`.');
   process.exitCode = tally.failed > 0 ? 1 : 0;
 });

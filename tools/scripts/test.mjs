@@ -2,6 +2,7 @@
 // and nightly.mjs has the rest.
 //
 // `node tools/scripts/test.mjs rust web` runs only these groups: lint, rust, web, e2e, package, firefox. `--full` selects the full tier.
+// The group slow-unit is what the full tier adds to the unit tests, on the optimised engine. CI runs it after `npm test`.
 // Browser tests start after the last compiler has ended, so that they never compete for the processor.
 // The last line counts the tests, each other check as one: "412 passed, 0 failed". Only the reason for a failed set-up follows it.
 
@@ -21,10 +22,11 @@ import { Tally } from './checks/tally.mjs';
 import * as web from './checks/web-checks.mjs';
 
 const QUICK_GROUPS = ['lint', 'rust', 'web', 'e2e', 'package'];
-const GROUPS = [...QUICK_GROUPS, 'firefox'];
-const full = process.argv.includes('--full');
+const FULL_GROUPS = [...QUICK_GROUPS, 'firefox'];
+const GROUPS = [...FULL_GROUPS, 'slow-unit'];
+const full = ['--full', 'slow-unit'].some((argument) => process.argv.includes(argument));
 const asked = process.argv.slice(2).filter((argument) => argument !== '--full');
-const chosen = asked.length > 0 ? asked : full ? GROUPS : QUICK_GROUPS;
+const chosen = asked.length > 0 ? asked : full ? FULL_GROUPS : QUICK_GROUPS;
 /** @param {string[]} groups */
 const wanted = (...groups) => groups.some((group) => chosen.includes(group));
 
@@ -89,15 +91,16 @@ async function checks() {
     async () => wanted('rust') && native(),
     async () => {
       await installPackages();
-      if (wanted('web') || needsBrowser) await buildWasm(toolchain, { quick: !full });
+      if (wanted('web', 'slow-unit') || needsBrowser) await buildWasm(toolchain, { quick: !full });
       if (needsBrowser) await buildSite().then(buildPackage);
       if (wanted('web')) await scripts();
+      else if (wanted('slow-unit')) await tally.check('slow unit tests', web.slowUnitTests);
       // Last, since clippy would wait for the lock that the build of the Rust tests holds.
       if (wanted('lint')) await lint(toolchain);
     },
   );
   if (needsBrowser) await browsers();
-  if (wanted('lint', 'web', 'package') && !supportedGo())
+  if (wanted('lint', 'web', 'slow-unit', 'package') && !supportedGo())
     console.log(`- gofmt, go vet and the tests of go-test: skipped, they need ${SUPPORTED} on the path`);
 }
 

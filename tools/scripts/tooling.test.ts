@@ -42,7 +42,9 @@ test('a deployment waits for the tests', () => {
   const { jobs } = parse(read('.github/workflows/deploy.yml'));
   expect(jobs.deploy.needs).toEqual(['test', 'build']);
   expect(jobs.test.uses).toBe('./.github/workflows/test.yml');
-  expect(parse(read('.github/workflows/test.yml')).jobs.test.steps.at(-1)).toEqual({ run: 'npm test' });
+  const gate = ['npm test', 'npm run test:full -- slow-unit'];
+  expect(parse(read('.github/workflows/test.yml')).jobs.test.steps.slice(-2)).toEqual(gate.map((run) => ({ run })));
+  expect(read('.ci/run').trimEnd().split('\n').slice(-2)).toEqual(gate);
   expect(jobs.build.steps.slice(-3)).toMatchObject([
     { run: 'npm run build' },
     { run: 'npm run test:dist' },

@@ -1,10 +1,12 @@
 // Checks of the JavaScript and TypeScript code.
 
-import { at } from '../build/paths.mjs';
+import { relative } from 'node:path';
+import { at, root } from '../build/paths.mjs';
 import { runTool } from '../build/run.mjs';
 import { ensureBrowser, findBrowser } from './browsers.mjs';
 
 const QUICK_UNIT_TESTS = 'not full and not nightly';
+export const SLOW_UNIT_TESTS = 'full and not nightly';
 
 /** What a compiler or linter prints does not count as tests. */
 const silent = () => undefined;
@@ -40,10 +42,20 @@ const runVitest = (args, env = {}) =>
 
 /** The quick unit tests that import one of these files, or are among them. @param {string[]} files */
 export const relatedUnitTests = (files) =>
-  runVitest(['related', ...files, '--run', '--project', 'unit', '--tags-filter', QUICK_UNIT_TESTS]);
+  runVitest([
+    ...['related', ...files, '--run', '--project', 'unit', '--tags-filter', QUICK_UNIT_TESTS],
+    '--reporter=./tools/scripts/checks/slow-tests-reporter.mjs',
+  ]);
+
+/** The test files that have slow tests too. @param {string} output Of `relatedUnitTests`. */
+export const filesWithSlowTests = (output) =>
+  [...output.matchAll(/^slow: (.+)$/gm)].map(([, file]) => relative(root, file)).sort();
 
 /** @param {boolean} full */
 export const unitTests = (full) => vitest('unit', full ? 'not nightly' : QUICK_UNIT_TESTS);
+
+/** The unit tests of the full tier, without those of `npm test`. */
+export const slowUnitTests = () => vitest('unit', SLOW_UNIT_TESTS);
 
 /** One path through each feature, in the whole Chromium: the tests with the tag `quick`. */
 export const inChromium = () => vitest('e2e', 'quick');
