@@ -43,10 +43,10 @@ const named = (name: string): Text => ({ en: name, zh: name });
 
 const inFolder = (name: string): string => `${FOLDER}/${encodeName(name)}`;
 
-const putInto = (parent: string, where: Text = { en: '', zh: '' }): Step => {
+const putInto = (parent: string, more: Text = { en: '', zh: '' }): Step => {
   const folder = `${parent}${FOLDER}/`;
   return {
-    text: { en: `Put the file into \`${folder}\`${where.en}.`, zh: `把文件放进 \`${folder}\` 目录${where.zh}。` },
+    text: { en: `Put the file into \`${folder}\`${more.en}.`, zh: `把文件放进 \`${folder}\` 目录${more.zh}。` },
   };
 };
 
@@ -160,7 +160,12 @@ const TABLE = {
   docusaurus: {
     name: named('Docusaurus'),
     aboutAddress: pathOf('baseUrl', 'docusaurus.config.js'),
-    publish: [putInto('static/')],
+    publish: [
+      putInto('static/', {
+        en: '. Preview with `docusaurus start`: under a path, `docusaurus serve` shows the home page in the frame',
+        zh: '。请用 `docusaurus start` 预览：网站有子路径时，`docusaurus serve` 会在 iframe 里显示首页',
+      }),
+    ],
     embed: pasteFrame,
     tried: '3.10.2',
   },
