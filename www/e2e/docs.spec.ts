@@ -53,6 +53,8 @@ test('a Chinese page is in the navigation, and declares its language', async () 
 test('the search has a moved section only at its new address', () => {
   const sections: { url: string; heading: string }[] = JSON.parse(read('search.json'));
   expect(sections.filter(({ heading }) => heading === 'MkDocs').map(({ url }) => url)).toEqual([
+    'blogs.html#mkdocs',
+    'blogs.zh.html#mkdocs',
     'generators.html#mkdocs',
   ]);
 });
