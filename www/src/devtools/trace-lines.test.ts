@@ -48,6 +48,14 @@ test('a refused vote has its lines, and each value appears after the line that w
   expect((await traceLines(cluster, first(cluster, 'crashed').id)).lines).toEqual([]);
 });
 
+test('both majorities of a joint commit are named, with the values that the manual gives', async () => {
+  using cluster = await scenario('joint-consensus');
+  const reply = cluster.events({ limit: 100_000 }).find(({ step }) => step === 88) as EventView;
+  const { lines, sources } = await traceLines(cluster, reply.id);
+  const decision = lines.find(({ file, line }) => sources[file]?.split('\n')[line - 1]?.includes('new_majority.min('));
+  expect(decision?.values).toMatchObject({ old_majority: 4, new_majority: 3 });
+});
+
 test.for(['figure-8', 'stale-snapshot', 'catch-up-first'])(
   'in %s, two markers give equal values, and the refreshes change no state hash',
   { tags },
