@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { nodeAdvice } from '../../bin/node-version.mjs';
 import { engines, version } from '../../package.json';
+import { testSample } from '../../www/src/testing/sample.js';
 import { at } from './build/paths.mjs';
 
 const COMMANDS = ['bake', 'picture', 'preview', 'copy', 'record', 'compile', 'new', 'grade', 'go-test'];
@@ -35,7 +36,7 @@ test('the help fits one screen, with a line for each command', () => {
   expect(lines.flatMap((line) => /^ {2}([a-z][a-z-]+) {2}/.exec(line)?.[1] ?? [])).toEqual(COMMANDS);
 });
 
-test.for(COMMANDS)('%s --help is about that command, and lists each option once', (name) => {
+testSample(COMMANDS)('%s --help is about that command, and lists each option once', (name) => {
   const { status, stdout } = command(`${name} --help`);
   const options = [...stdout.matchAll(/^ {6}(--\S+)/gm)].map(([, option]) => option);
   expect(status).toBe(0);

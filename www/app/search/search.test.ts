@@ -252,7 +252,7 @@ test('every lesson has at least three phrasings in each language', () => {
   }
 });
 
-test('every phrasing has its lesson among the first three results', () => {
+test('every phrasing has its lesson among the first three results', { tags: 'full' }, () => {
   const missed = Object.entries(readPhrasings()).flatMap(([lesson, { en, zh }]) =>
     [...en, ...zh].filter((text) =>
       search(text)
@@ -266,7 +266,7 @@ test('every phrasing has its lesson among the first three results', () => {
 test.each([
   ['unknown words', (text: string) => `qqqqzzzz ${text} 鹦鹉螺`],
   ['a setting', (text: string) => `We run a cluster of three nodes. ${text}`],
-])('beside %s, the title of each lesson still finds it', (_, wrap) => {
+])('beside %s, the title of each lesson still finds it', { tags: 'full' }, (_, wrap) => {
   const lessons = searchEntries().filter(({ kind }) => kind === 'lesson');
   const missed = lessons.flatMap(({ id, title }) =>
     [title.en, title.zh].filter((text) =>

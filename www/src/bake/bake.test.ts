@@ -235,7 +235,7 @@ describe('the lines of a block', () => {
 });
 
 describe('elements', () => {
-  test("keep the author's attributes and children, and rest unless they have a start", async () => {
+  test("keep the author's attributes and children, and rest unless they have a start", { tags: 'full' }, async () => {
     const script = `<script type="text/raft">height 300\n${TEXT}</script>`;
     const page = [
       element('scenario=figure-8 show="ring" class="a &amp; b" data-x', '<a href="x">Open</a>'),

@@ -4,6 +4,7 @@ import { textContent } from 'domutils';
 import { expect, test } from 'vitest';
 import { record } from '../markdown/recorder.js';
 import { JOINT_CANDIDATE, REMOVED_CANDIDATE, SPLIT_BRAIN, TWO_LEADERS, textOf } from '../testing/membership-scenes.js';
+import { testSample } from '../testing/sample.js';
 import type { Language } from '../util/language.js';
 import { all, parseHtml } from './html.js';
 import { pictureOf } from './picture.js';
@@ -15,7 +16,7 @@ async function textsOf(scene: string, language: Language = 'en'): Promise<string
 const count = (texts: string[], part: string) => texts.filter((text) => text.includes(part)).length;
 const writes = Array.from({ length: 40 }, (_, i) => `write x = ${i}`).join('; ');
 
-test.each<[string, Record<string, number>]>([
+testSample<[string, Record<string, number>]>([
   ['servers 3; elect S1; snapshot S1; add S4', { 'learner S4': 4, 'voter S4': 4 }],
   [`show logs; servers 3; elect S1; add S4; ${writes}; remove S2`, { 'remove S2': 3 }],
   [

@@ -48,7 +48,7 @@ describe.skipIf(!supportedGo())('the simulated runtime', () => {
     expect(trace(readFileSync(outputFile, 'utf8'))).toEqual(trace(await output('TestTrace')));
   });
 
-  test('some seeds find a race between two critical sections', async () => {
+  test('some seeds find a race between two critical sections', { tags: 'full' }, async () => {
     const runs = await Promise.all(Array.from({ length: 40 }, (_, seed) => run('TestLostUpdate', seed)));
     const results = new Set(runs.map(({ outcome, message }) => `${outcome} ${message.replace(/\d+/, 'N')}`));
     expect(results).toEqual(new Set(['passed ', 'failed schedule_test.go:N: lost update']));
@@ -76,7 +76,7 @@ describe.skipIf(!supportedGo())('the simulated runtime', () => {
     ['TestEndlessLoop', 'endless-loop', /^Endless loop/],
     ['TestEndlessOutput', 'endless-output', /256 MB/],
     ['TestHugeAllocation', 'memory-limit', /2 GB/],
-  ])('%s ends as %s, with its stack', async (name, outcome, message) => {
+  ])('%s ends as %s, with its stack', { tags: 'full' }, async (name, outcome, message) => {
     const result = await run(name);
     expect(result).toMatchObject({ outcome, message: expect.stringMatching(message) });
     expect(result.stacks).toContain(`programs.${name} at failure_test.go:`);

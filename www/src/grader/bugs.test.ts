@@ -63,6 +63,7 @@ const failuresOf = (release: Release) =>
 
 test.for(['d11af528', 'd829e1a7', 'a66137fe', '53a2d8c0', '1a5f9a50'] as const)(
   'a failure or note of %s keeps its hash',
+  { tags: 'full' },
   (release) => {
     for (const [id, { trial, code, hash }] of failuresOf(release))
       expect.soft(replay(plantedBug(id), trial).failure, id).toMatchObject({ code, hash });

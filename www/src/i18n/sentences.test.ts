@@ -42,7 +42,9 @@ function blocks(server: ServerView): [english: string, chinese: string][] {
   return all;
 }
 
-test('every event, message, hindrance and violation of every scenario is said in both languages with the same numbers', async () => {
+test('every event, message, hindrance and violation of every scenario is said in both languages with the same numbers', {
+  tags: 'full',
+}, async () => {
   const seen = new Map<string, EventView>();
   const problems: string[] = [];
   for (const file of FILES) {

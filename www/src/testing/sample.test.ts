@@ -3,9 +3,9 @@ import { sampledIndexes } from './sample.js';
 
 const range = (length: number) => [...Array(length).keys()];
 
-test('the sample of a list is every fifth case', () => {
+test('the sample of a list is every tenth case', () => {
   const rows = [(i: number) => i, (i: number) => [i], (i: number) => [i, 'same'], (i: number) => [i, i % 2]];
-  for (const row of rows) expect(sampledIndexes(range(12).map<unknown>(row))).toEqual([0, 5, 10]);
+  for (const row of rows) expect(sampledIndexes(range(22).map<unknown>(row))).toEqual([0, 10, 20]);
 });
 
 test.for([
@@ -26,5 +26,5 @@ test.for([
 
 test('the sample of a list has every value of a named dimension', () => {
   const cases = [1, 1, 2, 2, 3, 3, 4].map((stage, id) => ({ id, stage }));
-  expect(sampledIndexes(cases, 'stage')).toEqual([0, 5, 2, 6]);
+  expect(sampledIndexes(cases, 'stage')).toEqual([0, 2, 4, 6]);
 });

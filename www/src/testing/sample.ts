@@ -1,6 +1,6 @@
 import { describe, test } from 'vitest';
 
-const STRIDE = 5;
+const STRIDE = 10;
 
 type Define<Args extends unknown[]> = (name: string, run: (...args: Args) => void | Promise<void>) => void;
 
@@ -40,7 +40,7 @@ export function sampledIndexes<Case>(cases: readonly Case[], dimension?: keyof C
 }
 
 /**
- * The first case and every fifth after it. In a cross product, such as sizes × seeds, a stride can meet the same size every time.
+ * The first case and every tenth after it. In a cross product, such as sizes × seeds, a stride can meet the same size every time.
  * Its sample is the diagonal, which has every value of each dimension.
  */
 function strideOrDiagonal(cases: readonly unknown[]): number[] {

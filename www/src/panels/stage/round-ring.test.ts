@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { randomOf } from '../../grader/random.js';
+import { testSample } from '../../testing/sample.js';
 import { FOOTER, type Geometry, lane, layOut, type Point, serverPosition } from './geometry.js';
 import { layOutRoundRing } from './round-ring.js';
 import { MIN_FONT } from './spots.js';
@@ -33,7 +34,7 @@ function misplaced({ islands = [], groups, places, radius }: Geometry): number[]
   return [...places].flatMap(([id, at]) => (isRight(id, at) ? [] : [id]));
 }
 
-test.each(ids(25).slice(1))('none of %i servers is ever on the island of another side', (count) => {
+testSample(ids(25).slice(1))('none of %i servers is ever on the island of another side', (count) => {
   const random = randomOf(count);
   const below = (limit: number) => Math.floor(random() * limit);
   let drawn = 0;
