@@ -3,7 +3,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { parseAst } from 'vite';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
+import type { Cluster } from '../../../www/src/engine.js';
 import { figureWarnings } from '../../../www/src/markdown/warnings.js';
 import type { Source } from '../../../www/src/state/source.js';
 import { fixture, RELEASES, runProgram } from '../../../www/src/testing/examples.js';
@@ -16,6 +17,8 @@ import { manualPages } from './pages.mjs';
 import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from './source.mjs';
 
 const MARK_AS_NOT_RUN = 'If this example cannot run in a test, put <!-- not run: REASON --> on the line before it.';
+
+const READMES = ['README.md', 'docs/README.zh.md'];
 
 const blocksIn = (...languages: string[]) =>
   EXAMPLE_FILES.flatMap(blocksOf).filter(({ language }) => languages.includes(language));
@@ -51,11 +54,25 @@ test('the code that the README and "Change a line and see it" name is in replica
   const read = (file: string) => readFileSync(at(file), 'utf8');
   const source = read('raft-core/src/node/replication.rs');
   const [, section = ''] = /## Change a line and see it\n(.*?)\n## /s.exec(read('docs/devtools.md')) ?? [];
-  expect(read('README.md')).toContain('`fn handle_append_entries`');
+  for (const readme of READMES) expect(read(readme)).toContain('`fn handle_append_entries`');
   expect(source).toContain('fn handle_append_entries(');
   const [body] = /fn maybe_commit\(.*?\n {4}\}/s.exec(source) ?? [];
   for (const code of ['fn maybe_commit', 'Rule::CommitCurrentTermOnly', 'self.commit_to(index)'])
     for (const text of [section, body]) expect(text).toContain(code);
+});
+
+test('the README has at most 150 lines', () => {
+  expect(readFileSync(at('README.md'), 'utf8').trimEnd().split('\n').length).toBeLessThanOrEqual(150);
+});
+
+test.each(READMES)('the example of %s adds a voter that catches up from a snapshot', async (file) => {
+  const example = blocksOf(file).find(({ code }) => code.includes('changeMembership'));
+  const log = vi.fn();
+  const cluster = (await runProgram(`${example?.code}return cluster;`, { console: { log } })) as Cluster;
+  expect(log.mock.calls).toEqual([[{ x: '1' }]]);
+  expect(cluster.log(4).lastIncludedIndex).toBe(2);
+  expect(cluster.inspect(4).configuration.voters).toEqual([1, 2, 3, 4]);
+  cluster.dispose();
 });
 
 test('no section only points to another page', () => {
