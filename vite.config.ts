@@ -178,7 +178,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'pause', test: /\/util\/yield\.ts$|preload-helper/ },
-            { name: 'boundary', test: /\/(engine\/(error|arguments)|util\/(language|prefetch))\.ts$/ },
+            { name: 'boundary', test: /\/(engine\/(error|arguments)|util\/(key-event|language|prefetch))\.ts$/ },
             { name: 'common', test: COMMON },
             { name: 'element', test: /\/src\/(element\/(attributes|controller|load-failure)|ui\/sheet)\.ts$/ },
             { name: 'built-in-runs', test: /\/state\/built-in-runs\.ts$/ },

@@ -221,8 +221,10 @@ test("the element's own methods answer a guess, and elect and nextChange work on
   expect(problems).toEqual([]);
 });
 
-test('the built console API imports no chunk that needs a document', { tags: 'quick' }, () => {
+test('the built console API and elements import no chunk that needs a document', { tags: 'quick' }, () => {
   const program = `
+    import './raft-playground.js';
+    import './raft-contrast.js';
     import { attach } from './devtools.js';
     import { Cluster } from './engine.js';
     const raft = attach(await Cluster.create({ servers: 3, seed: 4 }));
