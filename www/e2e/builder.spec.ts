@@ -97,7 +97,9 @@ test('the Share sheet hands over the current run, which every format keeps', asy
   const { hash } = await position(element);
   const builder = (await site.visit(address ?? '', CLIPBOARD)).page;
   // Captions are steps, so only a figure without them has the run's hash.
-  for (const at of [1, 0]) await builder.getByRole('button', { name: 'Remove the caption' }).nth(at).click();
+  const remove = builder.getByRole('button', { name: 'Remove the caption' });
+  await remove.first().waitFor();
+  for (let left = await remove.count(); left > 0; left--) await remove.nth(left - 1).click();
   await unfold(builder);
   await builder.getByRole('combobox', { name: 'Before Play' }).selectOption('');
   for (const format of ['html', 'markdown']) {

@@ -112,7 +112,8 @@ test('the site runs in a sub-folder of a host with no special headers and no MIM
   await page.goto(`${host.url}no-such-page.html`);
   await page.locator('main').getByRole('link', { name: 'Sandbox' }).click();
   await ready(page);
-  expect(page.url()).toBe(`${host.url}#sandbox`);
+  // The link returns to this tab's last run.
+  await expect.poll(() => page.url()).toBe(`${host.url}#scenario=figure-8`);
 });
 
 test('the engine loads if its MIME type has a charset', async () => {
