@@ -335,13 +335,13 @@ describe.each(RELEASES.slice(9))('the files, staged runs and stacks of %s', (rel
     await storeSession(page, stored.sessionStorage, { ...stored.record, key });
     await page.goto(host.url + address);
     await expect.poll(() => shownRun(page)).toEqual(runs[2]);
-    await page.locator('[data-do="come-back"]').click();
-    await expect.poll(() => shownRun(page)).toEqual(runs[1]);
-    // The user acted in this run after Start over, which closes the notice.
+    // The user acted in these runs after Start over, which closes the notice.
     const menu = page.locator('.transport-menu');
-    await menu.getByRole('button').first().click();
-    await menu.getByRole('button', { name: 'Back to my run' }).click();
-    await expect.poll(() => shownRun(page)).toEqual(runs[0]);
+    for (const run of [runs[1], runs[0]]) {
+      await menu.getByRole('button').first().click();
+      await menu.getByRole('button', { name: /^Back/ }).click();
+      await expect.poll(() => shownRun(page)).toEqual(run);
+    }
     expect(problems).toEqual([]);
   });
 });
