@@ -119,7 +119,7 @@ test('each long step says at least once a minute how far its own programs have c
   });
   vi.advanceTimersByTime(60_000);
   expect(write.mock.calls.join('').match(/….*\)/g)).toEqual([
-    '… engine: compiling raft-core, after 1 other crate (45 s)',
+    '… engine: 2 crates compiled or in progress (45 s)',
     '… tests: 2 tests done (45 s)',
   ]);
 });

@@ -3,7 +3,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 
 /** Cargo names a crate when it begins with it, and says nothing when it is done. */
-const CRATE_BEGUN = /^ *(?:Compiling|Checking|Documenting) (\S+) v/;
+const CRATE_BEGUN = /^ *(?:Compiling|Checking|Documenting) \S+ v/;
 const CRATES_DONE = /^ *Finished /;
 /** A result of nextest, or of Cargo's own runner. */
 const RUST_TEST = /^ *(?:PASS|FAIL) \[|^test .* \.\.\. (?:ok|FAILED)$/;
@@ -15,23 +15,22 @@ const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 export class Progress {
   #crates = 0;
-  /** @type {string | undefined} The crate that began last, until Cargo has finished. */
-  #crate;
+  #isCompiling = false;
   #tests = 0;
 
   /** @param {string} line */
   read(line) {
-    const [, crate] = CRATE_BEGUN.exec(line) ?? [];
+    const isCrate = CRATE_BEGUN.test(line);
     const [, tests, skipped = 0] = TEST_FILE.exec(line) ?? [];
-    if (crate) this.#crates += 1;
-    if (crate || CRATES_DONE.test(line)) this.#crate = crate;
+    if (isCrate) this.#crates += 1;
+    if (isCrate || CRATES_DONE.test(line)) this.#isCompiling = isCrate;
     if (tests) this.#tests += Number(tests) - Number(skipped);
     if (RUST_TEST.test(line)) this.#tests += 1;
   }
 
   /** @returns {string} */
   describe() {
-    if (this.#crate) return `compiling ${this.#crate}, after ${counted(this.#crates - 1, 'other crate')}`;
+    if (this.#isCompiling) return `${counted(this.#crates, 'crate')} compiled or in progress`;
     if (this.#tests > 0) return `${counted(this.#tests, 'test')} done`;
     return this.#crates > 0 ? `${counted(this.#crates, 'crate')} compiled` : 'still running';
   }
