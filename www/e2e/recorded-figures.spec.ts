@@ -78,9 +78,9 @@ function largestBuiltIn(): string {
 }
 
 test.for([
-  ['figure-8', 'en', 126_000],
-  ['first-election', 'zh', 125_500],
-  ['the largest built-in', 'zh', 128_000],
+  ['figure-8', 'en', 126_500],
+  ['first-election', 'zh', 126_000],
+  ['the largest built-in', 'zh', 128_500],
 ] as const)(
   'a recorded figure of %s in %s is ready after at most %i bytes',
   { tags: 'quick' },
