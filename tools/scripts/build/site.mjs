@@ -11,8 +11,9 @@ import { writeServiceWorker } from './service-worker.mjs';
 import { fingerprint, isCurrent, rebuild } from './stamp.mjs';
 import { step, together } from './step.mjs';
 
-const SOURCES = [
+const INPUTS = [
   'www',
+  'www/src/generated',
   'scenarios',
   'content',
   'build',
@@ -24,11 +25,6 @@ const SOURCES = [
   'package.json',
   'package-lock.json',
 ];
-
-const sitePrint = () => fingerprint([...SOURCES, 'www/src/generated'], [siteUrl()]);
-
-/** @param {string} print */
-const isBundled = (print) => isCurrent('site', print, [join(dist, 'index.html'), join(dist, 'raft-playground.js')]);
 
 export async function buildSite() {
   await buildPages();
@@ -49,22 +45,11 @@ export async function completeSite() {
 
 const bundle = () =>
   step('site', async (note) => {
-    const print = sitePrint();
-    if (isBundled(print)) return note('ready');
+    const print = fingerprint(INPUTS, [siteUrl()]);
+    if (isCurrent('site', print, [join(dist, 'index.html'), join(dist, 'raft-playground.js')])) return note('ready');
     await rebuild('site', print, () => runTool('vite', ['build', '--logLevel', 'warn']));
     note('built into dist/');
   });
-
-/**
- * Does work that generates files and also adds them to dist/, so that the next command need not bundle the site for them.
- *
- * @param {() => Promise<unknown>} work
- */
-export async function addToSite(work) {
-  const sources = isBundled(sitePrint()) && fingerprint(SOURCES);
-  await work();
-  if (sources === fingerprint(SOURCES)) await rebuild('site', sitePrint(), () => {});
-}
 
 /**
  * Serves dist/ until the process ends. `pages` adds HTML beside it, by file name, and `middleware` sees each request first.
