@@ -54,15 +54,16 @@ test("the element's styles use :has() only on the listed parts", () => {
   expect(unlisted).toEqual([]);
 });
 
-// Chromium cannot limit such a rule to a class, or to its own document: any insertion then restyles the parent's whole subtree.
-test('no style sheet selects every sibling of a tag or of any element', () => {
+// Chromium cannot limit such a rule to a class, or to its own document: any insertion then restyles the parent's whole subtree,
+// or every `g` or `path` in it.
+test('no style sheet selects any element, group or path as the sibling of a tag', () => {
   const sheets = ['.', '../app', '../docs'].flatMap((folder) =>
     readdirSync(`${import.meta.dirname}/${folder}`, { recursive: true, encoding: 'utf8' })
       .filter((file) => file.endsWith('.css'))
       .map((file) => `${folder}/${file}`),
   );
   const hasRule = (file: string) =>
-    /(^|\s)(\*|[a-z]\w*) [+~] \*\s*[{,]/m.test(readFileSync(`${import.meta.dirname}/${file}`, 'utf8'));
+    /(^|\s)(\*|[a-z]\w*) [+~] (\*|g|path)\s*[{,]/m.test(readFileSync(`${import.meta.dirname}/${file}`, 'utf8'));
   expect(sheets).toContain('../app/landing/landing.css');
   expect(sheets.filter(hasRule)).toEqual([]);
 });
