@@ -1,7 +1,8 @@
 // The workflows, the check of types in tools/scripts/, the late debug engine of `npm start`, and the supported browsers.
 
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -11,7 +12,7 @@ import { parse } from 'yaml';
 import { SUPPORTED } from '../../bin/go-test/toolchain.mjs';
 import { quickBuildNotice } from '../../bin/quick-build.mjs';
 import { DwarfEngine } from './build/dwarf-engine.mjs';
-import { LateDebugEngine } from './build/late-debug-engine.mjs';
+import { LateDebugEngine, PLACEHOLDER_GLUE } from './build/late-debug-engine.mjs';
 import { bundleTool } from './build/node-tool.mjs';
 import { at, generated } from './build/paths.mjs';
 import { recordingPrints } from './build/recorded-runs.mjs';
@@ -98,6 +99,22 @@ test('until the debug engine is built, its request says why it is missing', asyn
   });
   expect(await ask('raft_debug_bg.wasm')).toBe('OK');
   expect(readdirSync(dist).sort()).toEqual(['raft_debug.js', 'raft_debug_bg.wasm', 'raft_debug_bg.wasm.map']);
+});
+
+test('the placeholder of the debug engine loads the real glue when it is called, not when it is imported', () => {
+  const dist = mkdtempSync(join(tmpdir(), 'raft-dist-'));
+  onTestFinished(() => rmSync(dist, { recursive: true }));
+  mkdirSync(join(dist, 'assets'));
+  writeFileSync(join(dist, 'package.json'), '{ "type": "module" }');
+  writeFileSync(join(dist, 'assets/debug-glue.js'), PLACEHOLDER_GLUE);
+  const page = `
+    import { writeFileSync } from 'node:fs';
+    import { createGlue } from './assets/debug-glue.js';
+    writeFileSync('raft_debug.js', 'export const createGlue = async (module, hooks) => module + hooks;');
+    process.stdout.write(await createGlue('module, ', 'hooks'));
+  `;
+  writeFileSync(join(dist, 'page.js'), page);
+  expect(execFileSync(process.execPath, ['page.js'], { cwd: dist, encoding: 'utf8' })).toBe('module, hooks');
 });
 
 test('`bake` and `copy` tell a quick build from an optimised one', () => {

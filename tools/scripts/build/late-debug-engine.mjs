@@ -14,9 +14,15 @@ const WASM = `${DEBUG.stem}_bg.wasm`;
 const GLUE = `${DEBUG.glue}.js`;
 const SERVED_GLUE = `${DEBUG.stem}.js`;
 
-/** It becomes a chunk in assets/. The path is a variable, so that Vite does not look for the file. */
-const PLACEHOLDER_GLUE = `const path = '../${SERVED_GLUE}';
-export const { createGlue } = await import(/* @vite-ignore */ new URL(path, import.meta.url).href);
+/**
+ * It becomes a chunk in assets/. The path is a variable, so that Vite does not look for the file.
+ * It has no top-level await: with one in any module, the bundler splits the whole site into about twice as many chunks.
+ */
+export const PLACEHOLDER_GLUE = `const path = '../${SERVED_GLUE}';
+export async function createGlue(module, hooks) {
+  const glue = await import(/* @vite-ignore */ new URL(path, import.meta.url).href);
+  return glue.createGlue(module, hooks);
+}
 `;
 
 export class LateDebugEngine {
