@@ -7,7 +7,7 @@ import { LateDebugEngine } from './build/late-debug-engine.mjs';
 import { LateManual } from './build/late-manual.mjs';
 import { buildPackage } from './build/package.mjs';
 import { setUp } from './build/setup.mjs';
-import { buildPages, completeSite, serveSite } from './build/site.mjs';
+import { addToSite, buildPages, completeSite, serveSite } from './build/site.mjs';
 import { explanation, Missing, main } from './build/step.mjs';
 import { buildDebugModule, buildDwarfModule, DWARF_FOLDER, isDebugModuleCurrent } from './build/wasm.mjs';
 
@@ -38,6 +38,6 @@ main(async () => {
   await manual.complete(completeSite);
   // Only the commands need the package, so the site is served even if this fails.
   await buildPackage().catch((error) => console.error(explanation(error)));
-  await debugEngine?.complete(() => buildDebugModule(toolchain, true));
+  if (debugEngine) await addToSite(() => debugEngine.complete(() => buildDebugModule(toolchain, true)));
   await dwarfEngine?.complete(() => buildDwarfModule(toolchain), DWARF_FOLDER);
 });

@@ -11,9 +11,8 @@ import { writeServiceWorker } from './service-worker.mjs';
 import { fingerprint, isCurrent, rebuild } from './stamp.mjs';
 import { step, together } from './step.mjs';
 
-const INPUTS = [
+const SOURCES = [
   'www',
-  'www/src/generated',
   'scenarios',
   'content',
   'build',
@@ -25,6 +24,11 @@ const INPUTS = [
   'package.json',
   'package-lock.json',
 ];
+
+const sitePrint = () => fingerprint([...SOURCES, 'www/src/generated'], [siteUrl()]);
+
+/** @param {string} print */
+const isBundled = (print) => isCurrent('site', print, [join(dist, 'index.html'), join(dist, 'raft-playground.js')]);
 
 export async function buildSite() {
   await buildPages();
@@ -45,11 +49,22 @@ export async function completeSite() {
 
 const bundle = () =>
   step('site', async (note) => {
-    const print = fingerprint(INPUTS, [siteUrl()]);
-    if (isCurrent('site', print, [join(dist, 'index.html'), join(dist, 'raft-playground.js')])) return note('ready');
+    const print = sitePrint();
+    if (isBundled(print)) return note('ready');
     await rebuild('site', print, () => runTool('vite', ['build', '--logLevel', 'warn']));
     note('built into dist/');
   });
+
+/**
+ * Does work that generates files and also adds them to dist/, so that the next command need not bundle the site for them.
+ *
+ * @param {() => Promise<unknown>} work
+ */
+export async function addToSite(work) {
+  const sources = isBundled(sitePrint()) && fingerprint(SOURCES);
+  await work();
+  if (sources === fingerprint(SOURCES)) await rebuild('site', sitePrint(), () => {});
+}
 
 /**
  * Serves dist/ until the process ends. `pages` adds HTML beside it, by file name, and `middleware` sees each request first.
