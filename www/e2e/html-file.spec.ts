@@ -101,6 +101,8 @@ test.for(['ring', 'logs', 'diagram', 'sequence', 'history', 'metrics', 'algorith
     await caption(figure, 'Elected.');
     await button(figure, 'Play').click();
     await caption(figure, 'Written.');
+    // The run goes on to a step of the simulator, at which the algorithm's view lists no rule.
+    await figure.locator('[data-moment="2"]').click();
     await figure
       .locator(`.view[data-view="${view}"] :is(svg, canvas, table, li)`)
       .filter({ visible: true })
