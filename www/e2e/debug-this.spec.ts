@@ -40,7 +40,7 @@ test.for([RIGHT, BELOW])(
     const { page, problems } = await openRefusal(viewport);
     await expect.poll(() => isShown(button(page))).toBe(true);
     await expect
-      .poll(() => top(page.locator('.step-line', { hasText: 'S3 rejects' })))
+      .poll(() => top(page.locator('.step-line', { hasText: 'S3 refuses' })))
       .toBeLessThan(await top(page.locator('.sentence .caption')));
     const before = await layout(page);
     await expect

@@ -89,7 +89,7 @@ test("after its caption, a step's sentence has the usual size, and the caption i
   const { page } = await site.visit('#debug', { viewport: { width: 1366, height: 660 }, reducedMotion: 'reduce' });
   await page.getByRole('link', { name: 'Open this run' }).click();
   const sentence = page.locator('#playground .sentence');
-  await sentence.getByText('S3 rejects').waitFor();
+  await sentence.getByText('S3 refuses').waitFor();
   const sizes = () =>
     Promise.all(
       ['.step-line', '.caption'].map((part) => sentence.locator(part).evaluate((it) => getComputedStyle(it).fontSize)),
