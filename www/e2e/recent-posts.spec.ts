@@ -1,12 +1,12 @@
 // The Embed page keeps its texts and posts, wherever the user goes.
 
-import type { Page } from 'playwright-core';
-import { describe, expect, test } from 'vitest';
+import type { BrowserContext, Page } from 'playwright-core';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import { faults } from './axe.js';
 import { replaceText } from './builder-text.js';
 import { ready } from './element.js';
-import { useSite } from './harness.js';
+import { useSite, type Visit, watch } from './harness.js';
 import { saved } from './saving.js';
 
 const site = useSite();
@@ -25,7 +25,20 @@ const offer = (page: Page) => button(page, /^Continue your last post: /);
 const list = (page: Page) => page.getByRole('dialog', { name: 'Recent' });
 const warning = (page: Page) => page.getByText('Your work is not being kept');
 const settled = (page: Page) => page.locator('.result[data-status="ready"]').waitFor();
-const newTab = async (path = EMBED) => (await site.visit(path, STILL)).page;
+const newTab = async (path = EMBED) => (await visit(path)).page;
+
+/** The tabs of a test share their storage. In Firefox, those of `site.visit` do not. */
+let context: BrowserContext;
+beforeEach(async () => {
+  context = await site.newContext(STILL);
+});
+
+async function visit(path = EMBED): Promise<Visit> {
+  const page = await context.newPage();
+  const problems = watch(page, new URL(site.url).origin);
+  await page.goto(new URL(path, site.url).href);
+  return { page, problems };
+}
 
 async function follow(page: Page, name: string, address: RegExp): Promise<void> {
   await page.locator('.site-bar').getByRole('link', { name, exact: true }).click();
@@ -125,7 +138,7 @@ describe.for([
 
   test('is offered in a new tab, which starts fresh', async () => {
     await close(await make());
-    const { page, problems } = await site.visit(EMBED);
+    const { page, problems } = await visit();
     await expect.poll(() => textOf(page)).toContain('S1 wins the election.');
     await button(page, `Continue your last post: ${MINE} · just now`).click();
     await expectShown(page);
@@ -139,7 +152,7 @@ describe.for([
 
 test('Edit this run keeps the edits, also in a new tab', { tags: 'quick' }, async () => {
   await close(await withPost());
-  const { page, problems } = await site.visit(EMBED, STILL);
+  const { page, problems } = await visit();
   await offer(page).click();
   await page.getByRole('link', { name: 'Edit this run' }).click();
   await page.waitForURL((url) => !url.pathname.includes(EMBED));
@@ -241,7 +254,7 @@ test.for(['full', 'blocked'])('if storage is %s, the page works and says so once
 });
 
 test('a damaged record is reported when it is chosen, and the list can be cleared', async () => {
-  const { page, problems } = await site.visit(EMBED);
+  const { page, problems } = await visit();
   await replaceText(page, TEXT);
   await page.evaluate(() => {
     localStorage.setItem('raft-playground-embed-recent cut', '{"version":1,"kind":"te');

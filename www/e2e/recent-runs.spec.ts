@@ -84,9 +84,10 @@ async function choose(run: string): Promise<void> {
 async function listed(): Promise<string[]> {
   await menu().selectOption({ label: 'Recent runs…' });
   await rows().or(dialog().getByText('There are none yet')).first().waitFor();
-  const texts = await rows().locator('> span').allTextContents();
+  // Firefox 153 crashes when WebDriver reads these rows with `allTextContents`.
+  const texts = await Promise.all((await rows().locator('> span').all()).map((row) => row.textContent()));
   await dialog().getByRole('button', { name: 'Close' }).click();
-  return texts.map((text) => text.replace(/ · [^·]*$/, ''));
+  return texts.map((text) => String(text).replace(/ · [^·]*$/, ''));
 }
 
 async function pick(name: RegExp): Promise<void> {
