@@ -100,6 +100,50 @@ test('the options of Write and Partition open their sheets, and get the focus ba
   }
 });
 
+test('the request form opens with its value selected, so that typing and Enter send it', async () => {
+  await open();
+  await button('Edit the request x=1').click();
+  await page.keyboard.type('city\n');
+  await expect
+    .poll(() => element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.cluster?.history()))
+    .toMatchObject([{ key: 'x', value: 'city' }]);
+});
+
+test('on a touch screen, the request form gives the focus to Send', async () => {
+  ({ page } = await site.visit(CLUSTER, { viewport: { width: 390, height: 664 }, hasTouch: true }));
+  element = await ready(page);
+  await button('More').tap();
+  await button('Client request').tap();
+  await button('Send').and(page.locator(':focus')).waitFor();
+});
+
+test('each form takes the focus, and letters are shortcuts only once it is closed', async () => {
+  await open();
+  const hash = async () => (await position(element)).hash;
+  const before = await hash();
+  for (const name of ['Edit the request x=1', 'Sides', 'Network', 'Membership', 'Set logs']) {
+    if (!(await button(name).isVisible())) await button('More').click();
+    await button(name).click();
+    const form = element.locator('.tool-sheet:focus-within');
+    if (name === 'Set logs') await form.getByRole('textbox').and(page.locator(':focus')).waitFor();
+    await form.getByRole('button', { name: 'Close' }).focus();
+    await page.keyboard.type('city');
+    await page.keyboard.press('Escape');
+    await expect.poll(hash, { message: name }).toBe(before);
+  }
+  await page.keyboard.press('c');
+  await expect.poll(hash).not.toBe(before);
+});
+
+test('a form that is left open in the Sandbox does not take the shortcuts of the Lab', async () => {
+  await open();
+  await button('Edit the request x=1').click();
+  await openPanel(element, 'metrics');
+  const { hash } = await position(element);
+  await button('Play').press('w');
+  await expect.poll(async () => (await position(element)).hash).not.toBe(hash);
+});
+
 test('the playback menu names the branch, and leads back after the notice is dismissed', async () => {
   await open();
   await button('Next change').click();

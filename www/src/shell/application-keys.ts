@@ -1,9 +1,11 @@
 import { ROLE, STATUS } from '../engine/frame.js';
 import type { Command } from '../model/commands.js';
+import { layoutOf } from '../model/tabs.js';
 import { command, type KeyContext, type Press, playbackCommands } from './keyboard.js';
 
 /** Like `playbackCommands`, but also handles the keys that change the run. */
 export function commandsFor(press: Press, situation: KeyContext): Command[] | null {
+  if (isTypedInForm(press, situation)) return [];
   if (press.isCommand) return modifierCommands(press.key, press.isShifted);
   if (!press.isShifted && (press.key === 'arrowleft' || press.key === 'arrowright'))
     return [command('stepOnce', press.key === 'arrowleft' ? -1 : 1)];
@@ -12,8 +14,15 @@ export function commandsFor(press: Press, situation: KeyContext): Command[] | nu
 
 /** The keys of the site's Sandbox. */
 export function sandboxCommands(press: Press, situation: KeyContext): Command[] | null {
-  if (press.key === 'j' && !press.isCommand) return [command('stepToChange', press.isShifted ? -1 : 1)];
+  if (press.key === 'j' && !press.isCommand && !isTypedInForm(press, situation))
+    return [command('stepToChange', press.isShifted ? -1 : 1)];
   return commandsFor(press, situation);
+}
+
+/** Whether a letter was typed while a form of the toolbar is open. M and P operate the partition form, so they stay its shortcuts. */
+function isTypedInForm({ key, isCommand }: Press, { tab, sheet, picked }: KeyContext): boolean {
+  if (isCommand || !/^[a-z]$/.test(key) || layoutOf(tab) === 'lab') return false;
+  return picked ? key !== 'm' && key !== 'p' : sheet !== null;
 }
 
 /** The shortcuts with Ctrl or ⌘. */

@@ -1,5 +1,7 @@
 import type { Command, Commands } from '../model/commands.js';
 import type { Frame, Selection } from '../model/index.js';
+import type { Sheet } from '../model/sandbox.js';
+import type { Tab } from '../model/tabs.js';
 import { hasModifier, isComposing } from '../util/key-event.js';
 import { shortcutKey } from '../util/shortcut-key.js';
 
@@ -7,6 +9,9 @@ import { shortcutKey } from '../util/shortcut-key.js';
 export interface KeyContext {
   frame: Frame;
   selection: Selection | null;
+  tab: Tab;
+  /** The toolbar's open form. The Lab does not show it. */
+  sheet: Sheet | null;
   /** The servers picked for one side of a partition; `null` unless the user is picking. */
   picked: ReadonlySet<number> | null;
   /** True if the quorums of the last election and commit are shown. */

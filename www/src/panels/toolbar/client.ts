@@ -64,7 +64,7 @@ export class ClientView extends View {
               <option value="0" .selected=${this.#server === 0}>${words.anyServer}</option>
               ${state.frame.servers.filter((server) => !isSpare(server)).map((server) => html`<option value=${server.id} .selected=${server.id === this.#server}>${t.serverName(server.id)}</option>`)}
             </select></label>
-          <button type="submit" class="primary" data-act="write">${words.send} <kbd>W</kbd></button>
+          <button type="submit" class="primary" data-act="write">${words.send}</button>
         </form>
         <output class="answer">${state.last ? this.#answer(state.last) : nothing}</output>
       `,

@@ -70,8 +70,8 @@ export class NetworkView extends View {
         ${sliders.map((slider) => this.#slider(slider, state))}
         <p class="quiet">${words.timeoutHint}</p>
         <div class="buttons">
-          <button type="button" data-act="partition" @click=${() => this.emit('pick', [])}>${t.partition} <kbd>P</kbd></button>
-          <button type="button" data-act="heal" ?disabled=${!frame.hasBadLink} @click=${() => this.emit('act', { type: 'heal' })}>${t.heal} <kbd>H</kbd></button>
+          <button type="button" data-act="partition" @click=${() => this.emit('pick', [])}>${t.partition}</button>
+          <button type="button" data-act="heal" ?disabled=${!frame.hasBadLink} @click=${() => this.emit('act', { type: 'heal' })}>${t.heal}</button>
         </div>
       `,
       this.root,
