@@ -1,5 +1,6 @@
 // A figure as one HTML file in real site generators, each set up with the steps that the Embed page shows.
 
+import { existsSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { dist } from '../../tools/scripts/build/paths.mjs';
@@ -108,10 +109,13 @@ describe('a downloaded figure under /blog/', { tags: 'nightly' }, () => {
     const { setting, post } = await followSteps(project, 'Hexo', 'https://example.org/blog');
     await write(project, {
       '_config.yml': `url: https://example.org/blog\npublic_dir: ${OUTPUT}\ntheme: plain\n${setting}`,
+      'themes/plain/layout/page.njk': `${HEAD}{{ page.content }}`,
       'themes/plain/layout/index.njk': `${HEAD}{% for post in page.posts.toArray() %}<a href="{{ url_for(post.path) }}">{{ post.title }}</a>{{ post.content }}{% endfor %}`,
       'source/_posts/one.md': post,
+      'source/raft/election.md': titled('Election', 'A page beside the figure.'),
     });
     await project.tool('hexo', 'generate');
+    expect(existsSync(project.at(`${OUTPUT}/raft/election.html`))).toBe(true);
     await expectSiteToWork(await serve(project.at('out')));
   });
 
@@ -150,8 +154,10 @@ describe('a downloaded figure under /blog/', { tags: 'nightly' }, () => {
         '{% for post in collections.posts %}<a href="posts/one/">{{ post.data.title }}</a>{{ post.content }}{% endfor %}',
       'posts/posts.json': '{ "tags": "posts" }',
       'posts/one.md': post,
+      'raft/election.md': titled('Election', 'A post beside the figure.'),
     });
     await project.tool('eleventy', '--pathprefix=/blog/', `--output=${OUTPUT}`);
+    expect(existsSync(project.at(`${OUTPUT}/raft/election/index.html`))).toBe(true);
     await expectSiteToWork(await serve(project.at('out')));
   });
 

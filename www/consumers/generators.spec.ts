@@ -1,5 +1,6 @@
 // Real site generators, set up with the code blocks of docs/generators.md.
 
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
@@ -51,11 +52,12 @@ test('Hexo', { tags: 'nightly' }, async () => {
   await write(project, {
     '_config.yml': `theme: plain\n${config}${skipRender}`,
     'scripts/raft.js': script,
-    'source/post.md': titled('Post', post('/away.html')),
-    'source/away.md': titled('Elsewhere', 'No figure.'),
+    'source/post.md': titled('Post', post('/raft/away.html')),
+    'source/raft/away.md': titled('Elsewhere', 'No figure.'),
   });
   await project.tool('raft-playground', 'copy', 'source/raft');
   await project.tool('hexo', 'generate');
+  expect(existsSync(project.at('public/raft/away.html'))).toBe(true);
   await expectPostToWork(`${await serve(project.at('public'))}post.html`);
 });
 

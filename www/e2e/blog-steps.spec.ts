@@ -35,7 +35,7 @@ test('the author gets the steps of their blog, which is remembered', { tags: 'qu
   await choice(page, 'Hexo').check();
   await address(page).fill('notes');
   await page.getByText('Put the file into source/raft/.').waitFor();
-  await expect.poll(() => page.getByRole('textbox', { name: 'skip_render' }).inputValue()).toContain('raft/**');
+  await expect.poll(() => page.getByRole('textbox', { name: 'skip_render' }).inputValue()).toContain('raft/*.html');
   await page.getByRole('dialog').getByRole('button', { name: 'Copy' }).last().click();
   await page.getByText('Copied.').waitFor();
   await expect(page.evaluate(() => navigator.clipboard.readText())).resolves.toContain('src="/notes/raft/vote.html"');

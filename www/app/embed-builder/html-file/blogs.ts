@@ -39,6 +39,9 @@ export interface Blog {
 const HUGO_SHORTCODE =
   '<iframe src="{{ .Get "src" | relURL }}" title="{{ .Get "title" }}" width="100%" height="{{ .Get "height" }}" frameborder="0" loading="lazy"></iframe>';
 
+/** The folder may also hold posts about Raft, which the generator must still render. */
+const FIGURES = `${FOLDER}/*.html`;
+
 const named = (name: string): Text => ({ en: name, zh: name });
 
 const inFolder = (name: string): string => `${FOLDER}/${encodeName(name)}`;
@@ -99,7 +102,7 @@ const TABLE = {
           en: 'In `_config.yml`, add this pattern to the existing `skip_render`. Then run `hexo clean`.',
           zh: '在 `_config.yml` 已有的 `skip_render` 中加上这条规则，然后运行 `hexo clean`。',
         },
-        code: `skip_render:\n  - ${FOLDER}/**`,
+        code: `skip_render:\n  - ${FIGURES}`,
         syntax: 'yaml',
       },
     ],
@@ -131,7 +134,7 @@ const TABLE = {
           en: 'Add this to the function in `eleventy.config.js`, once for all figures.',
           zh: '在 `eleventy.config.js` 的配置函数中加上这两行，只需添加一次。',
         },
-        code: `eleventyConfig.addPassthroughCopy('${FOLDER}');\neleventyConfig.ignores.add('${FOLDER}/**');`,
+        code: `eleventyConfig.addPassthroughCopy('${FIGURES}');\neleventyConfig.ignores.add('${FIGURES}');`,
         syntax: 'js',
       },
     ],
