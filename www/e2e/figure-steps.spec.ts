@@ -99,6 +99,19 @@ test.for([
   },
 );
 
+test.for([false, true])('a timeline is wide enough to drag, or gives way to the count; touch: %s', async (hasTouch) => {
+  const { page, figure } = await open('start="2"', writes(12), { width: 260, hasTouch });
+  const timeline = figure.getByRole('slider');
+  await figure.getByText('2 of 12').waitFor();
+  await timeline.waitFor({ state: 'hidden' });
+  const isUsable = () => timeline.evaluateAll((all) => all.every((node) => node.clientWidth >= 40));
+  for (let width = 260; width <= 336; width += 4) {
+    await page.addStyleTag({ content: `main { width: ${width}px !important }` });
+    await expect.poll(isUsable, { message: `${width} px` }).toBe(true);
+  }
+  await timeline.waitFor();
+});
+
 test('the count has the published numbers', async () => {
   const { figure } = await open('start="3" end="11"', writes(12), { width: 336 });
   await figure.getByText('3 of 11').waitFor();
@@ -137,10 +150,10 @@ test('an exercise of three captions invites a tap at once', async () => {
   await figure.getByText('Tap a server').waitFor();
 });
 
-test('a name has the colour of its role and an underline, and pointing at it marks its server in every view', async () => {
+test('a name is underlined in the colour of its role, and pointing at it marks its server in every view', async () => {
   const { page, figure, button } = await open('start="2" style="--raft-leader: rgb(1, 92, 3)"');
   const name = (text: string) => figure.locator('[part="caption"]').getByText(text, { exact: true });
-  await expect.poll(() => styleOf(name('S1'), 'color')).toBe('rgb(1, 92, 3)');
+  await expect.poll(() => styleOf(name('S1'), 'text-decoration-color')).toBe('rgb(1, 92, 3)');
   await expect.poll(() => styleOf(name('S2'), 'text-decoration-line')).toBe('underline');
   const pointed = () =>
     figure
@@ -153,6 +166,25 @@ test('a name has the colour of its role and an underline, and pointing at it mar
   await button('Next').click();
   await expect.poll(() => name('S1').getAttribute('data-look')).toBe('crashed');
   await expect.poll(() => faults(page)).toEqual([]);
+});
+
+test('a name has the colour that the page gives the caption, also under the pointer', async () => {
+  const { page, figure } = await open('start="2" style="--raft-follower: #eee"');
+  await page.addStyleTag({ content: '::part(caption) { background: #1d3b8b; color: rgb(255, 255, 1) }' });
+  const name = figure.locator('[part="caption"]').getByText('S2', { exact: true });
+  await expect.poll(() => styleOf(name, 'color')).toBe('rgb(255, 255, 1)');
+  await name.hover();
+  await expect.poll(() => name.getAttribute('data-pointed')).toBe('');
+  await expect.poll(() => styleOf(name, 'color')).toBe('rgb(255, 255, 1)');
+});
+
+test.for(['flex', 'grid'])('a caption with display: %s is one run of text, also after a move', async (display) => {
+  const { page, figure } = await open('start="2" allow="crash"');
+  await page.addStyleTag({ content: `::part(caption) { display: ${display} }` });
+  const rendered = () => figure.locator('[part="caption"]').innerText();
+  await expect.poll(rendered).toBe(CAPTIONS[1]);
+  await figure.locator('[data-server="2"]').click();
+  await expect.poll(rendered).toMatch(/^You crashed S2.+$/);
 });
 
 test('the title stays in view only with its view, and is text', async () => {
