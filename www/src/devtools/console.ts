@@ -154,7 +154,7 @@ const END_OF_TIME_MS = 1e9;
 const CLIENT = 'console';
 
 const asText = (value: string | number) => (Number.isFinite(value) ? String(value) : value) as string;
-const nextChangeOptions = is.object({ stops: is.oneOf('basic', 'sandbox') });
+const stops = is.oneOf('basic', 'sandbox');
 const eventKind = is.oneOf(...Object.values(EVENT_GROUPS).flat());
 
 export function createConsole(target: DebugTarget): RaftConsole {
@@ -291,11 +291,9 @@ export function createConsole(target: DebugTarget): RaftConsole {
       // An element that is not ready queues the steps.
       return eventsOf(() => target.step(n));
     },
-    nextChange(options: unknown) {
-      // As a callback, it gets an index or an event.
-      const given = typeof options === 'number' || options instanceof Event ? {} : (options ?? {});
-      return drive('nextChange', (it) => it.nextChange(nextChangeOptions(given, 'options').stops ?? 'basic'));
-    },
+    // As a callback, it can get any value, so only `stops` is checked.
+    nextChange: (options) =>
+      drive('nextChange', (it) => it.nextChange(stops(options?.stops ?? 'basic', 'options.stops'))),
     run(ms) {
       const until = timeAfter(cluster(), ms);
       warnIfLong(breakpoints(), { ms });

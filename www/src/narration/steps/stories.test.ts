@@ -181,12 +181,12 @@ test('the console has the stops of the Sandbox as an option', async () => {
   onTestFinished(() => info.mockRestore());
   const run = await start([{ type: 'crash', server: 4 }, ...WRITES, SNAPSHOT, { type: 'restart', server: 4 }]);
   const [raft, from] = [attach(run), stepOf(run)];
-  for (const wrong of ['sandbox', { stops: 'all' }, { sandbox: true }])
-    expect(() => raft.nextChange(wrong as never)).toThrow(RaftError);
+  expect(() => raft.nextChange({ stops: 'all' } as never)).toThrow(RaftError);
   expect(stepOf(run)).toBe(from);
   raft.nextChange({ stops: 'sandbox' });
   expect(sentence(run)).toContain('it needs entry 2');
-  for (const basic of [undefined, { stops: 'basic' }, 0, new Event('click')]) {
+  const callbackArguments = [0, true, null, 'done', [], { ok: true }, new Event('click'), new Response()];
+  for (const basic of [undefined, { stops: 'basic' }, ...callbackArguments]) {
     run.seek(from);
     raft.nextChange(basic as never);
     expect(sentence(run)).toContain('S4 installs');
