@@ -9,6 +9,7 @@ import { fixture, RELEASES, rows } from '../src/testing/examples.js';
 import { chooseFile, openBuild, shownCode } from './build-page.js';
 import { openPanel, ready } from './element.js';
 import { useSite, type VisitOptions } from './harness.js';
+import { shownMoments, shownRun } from './released-shown.js';
 import { startStaticHost } from './static-host.js';
 
 const site = useSite();
@@ -240,11 +241,14 @@ test.for([
   ['1a5f9a50', 'made'],
   ['1a5f9a50', 'edited'],
   ['1a5f9a50', 'replaced'],
+  ['d17e570c', 'made'],
+  ['d17e570c', 'edited'],
+  ['d17e570c', 'replaced'],
+  ['d17e570c', 'named'],
 ] as const)('a run that %s put in a post has its captions at their steps: as %s', async ([release, state]) => {
   const { address, moments } = JSON.parse(fixture(release, 'embed-page.json'))[state];
   const { page, problems } = await site.visit(address);
-  const shown = () =>
-    page.evaluate(() => document.querySelector('raft-playground')?.moments?.map(({ step, text }) => [step, text]));
+  const shown = () => shownMoments(page);
   // Only an edited address contains its captions. For the other, the page chooses where to tell the write's answer.
   const isAnswer = (text: string) => state === 'made' && text.includes('is confirmed');
   await expect
@@ -261,8 +265,7 @@ test.for([
 test('an address of the Embed page of a66137fe keeps its title, and its captions at their steps', async () => {
   const { address, moments } = JSON.parse(fixture('a66137fe', 'embed-page.json'));
   const { page, problems } = await site.visit(address);
-  const shown = () =>
-    page.evaluate(() => document.querySelector('raft-playground')?.moments?.map(({ step, text }) => [step, text]));
+  const shown = () => shownMoments(page);
   await expect.poll(shown).toEqual(moments);
   await expect.poll(() => page.getByRole('textbox', { name: 'Title' }).inputValue()).toBe('A write & a partition');
   await expect.poll(() => page.getByRole('textbox', { name: '760 ms' }).inputValue()).toBe('写入 y = 7');
@@ -283,20 +286,11 @@ test.for(RELEASES.slice(4))('a run that `go-test` of %s wrote shows its finding'
   expect(problems).toEqual([]);
 });
 
-test('a post of 1a5f9a50 keeps a caption that has no step', async () => {
-  const { page, problems } = await site.visit(JSON.parse(fixture('1a5f9a50', 'embed-page.json')).replaced.address);
+test.for(RELEASES.slice(9))('a post of %s keeps a caption that has no step', async (release) => {
+  const { page, problems } = await site.visit(JSON.parse(fixture(release, 'embed-page.json')).replaced.address);
   await page.getByRole('group', { name: 'Captions that no longer fit' }).getByText('Replaced.').waitFor();
   expect(problems).toEqual([]);
 });
-
-/** What identifies the run that a page shows. */
-const shownRun = (page: Page) =>
-  page.evaluate(() => {
-    const cluster = document.querySelector('raft-playground')?.cluster;
-    return (
-      cluster && { step: cluster.view().step, branches: cluster.branches().length, traceHash: cluster.traceHash() }
-    );
-  });
 
 describe.each(RELEASES.slice(9))('the files, staged runs and stacks of %s', (release) => {
   test('a figure as one HTML file opens on the Embed page, with its title and its captions', async () => {
@@ -307,8 +301,7 @@ describe.each(RELEASES.slice(9))('the files, staged runs and stacks of %s', (rel
       page.getByRole('button', { name: 'Open a file', exact: true }).click(),
     ]);
     await chooser.setFiles(at(`www/fixtures/${release}/figure.html`));
-    const shown = () =>
-      page.evaluate(() => document.querySelector('raft-playground')?.moments?.map(({ step, text }) => [step, text]));
+    const shown = () => shownMoments(page);
     await expect.poll(shown).toEqual(moments);
     await expect.poll(() => page.getByRole('textbox', { name: /^Title/ }).inputValue()).toBe('A write & a crash');
     expect(problems).toEqual([]);
@@ -342,6 +335,36 @@ describe.each(RELEASES.slice(9))('the files, staged runs and stacks of %s', (rel
       await menu.getByRole('button', { name: /^Back/ }).click();
       await expect.poll(() => shownRun(page)).toEqual(run);
     }
+    expect(problems).toEqual([]);
+  });
+});
+
+describe.each(RELEASES.slice(10))('the titles and server names of %s', (release) => {
+  const { edited, titleOff, named } = JSON.parse(fixture(release, 'embed-page.json'));
+  const titleView = (page: Page) => page.locator('[name="title-view"]');
+
+  test('an HTML file that shows its title reopens with that view', async () => {
+    const { page, problems } = await site.visit('embed-builder.html');
+    await page.locator('[type="file"]').setInputFiles(at(`www/fixtures/${release}/figure.html`));
+    await expect.poll(() => shownMoments(page)).toEqual(edited.moments);
+    await expect.poll(() => titleView(page).isChecked()).toBe(true);
+    await expect.poll(() => page.locator('[part~="title"]').textContent()).toBe('A write & a crash');
+    expect(problems).toEqual([]);
+  });
+
+  test('with `title-view=off`, typing a title does not add the view', async () => {
+    const { page, problems } = await site.visit(titleOff.address);
+    await expect.poll(() => shownMoments(page)).toEqual(titleOff.moments);
+    for (const title of ['', 'Later']) await page.getByRole('textbox', { name: /^Title/ }).fill(title);
+    await page.waitForURL(/title=Later/);
+    await expect.poll(() => titleView(page).isChecked()).toBe(false);
+    expect(problems).toEqual([]);
+  });
+
+  test('Edit this run gives the names in `display` back to the Sandbox', async () => {
+    const { page, problems } = await site.visit(named.address);
+    await page.getByRole('link', { name: 'Edit this run' }).click();
+    await page.locator('#playground').getByRole('button', { name: /^Bo, / }).waitFor();
     expect(problems).toEqual([]);
   });
 });

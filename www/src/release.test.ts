@@ -188,7 +188,7 @@ test('the texts of a66137fe keep the `allow` that buttons imply, and that of sev
 
 describe.each(RELEASES.slice(9))('the console of %s', (release) => {
   test.each(rows(release, 'console-stops.jsonl'))(
-    '`elect` and `nextChange` stop at their steps: $name',
+    'the staging calls and `nextChange` stop at their steps: $name',
     async (run) => {
       // A move that fails warns, and every call prints what it did.
       const spies = (['info', 'warn'] as const).map((level) => vi.spyOn(console, level).mockImplementation(() => {}));
@@ -197,7 +197,9 @@ describe.each(RELEASES.slice(9))('the console of %s', (release) => {
       const raft = devtools.attach(cluster);
       for (const { call, argument, ...expected } of run.calls) {
         if (call === 'elect') raft.elect(argument);
-        else if (call === 'nextChange') raft.nextChange();
+        else if (call === 'nextChange') raft.nextChange(argument);
+        else if (call === 'isolate') raft.isolate(argument);
+        else if (call === 'splitVote') raft.splitVote();
         else cluster.act(argument);
         expect({ step: cluster.view().step, leader: raft.leader() }, call).toEqual(expected);
       }

@@ -14,6 +14,7 @@ export const RELEASES = [
   'a66137fe',
   '53a2d8c0',
   '1a5f9a50',
+  'd17e570c',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 
