@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { learnPath } from '../../tools/scripts/site/page.mjs';
 import { challengeHash } from '../app/challenges/address.js';
-import type { StoredAttempt } from '../app/challenges/attempts.js';
+import type { Attempt } from '../app/challenges/attempts.js';
 import { encodeMoves } from '../src/challenge/index.js';
 import { faults } from './axe.js';
 import { useSite } from './harness.js';
@@ -43,9 +43,9 @@ async function openFromList(page: Page): Promise<void> {
 }
 
 /** Stores records as the page would have. A string is stored as it is. */
-async function plant(page: Page, records: (Partial<StoredAttempt> | string)[]): Promise<void> {
+async function plant(page: Page, records: (Partial<Attempt & { at: number }> | string)[]): Promise<void> {
   const moves = encodeMoves([{ type: 'cut', a: 1, b: 3 }]);
-  const usual: StoredAttempt = { challenge: ID, moves, count: 1, at: Date.now(), tab: 'closed' };
+  const usual = { challenge: ID, moves, count: 1, at: Date.now(), tab: 'closed' };
   const texts = records.map((one) => (typeof one === 'string' ? one : JSON.stringify({ ...usual, ...one })));
   await page.evaluate((texts) => {
     for (const [i, text] of texts.entries()) localStorage.setItem(`raft-playground:attempt:${i}`, text);
@@ -116,16 +116,54 @@ test('a new attempt, Start over and a link leave the earlier attempts on offer, 
   expect(problems).toEqual([]);
 });
 
-test('the attempt of another open tab is copied', async () => {
+test('two tabs that continue one attempt each keep their moves', async () => {
   const { page } = await open();
   await press(page, CUT, WRITE);
   const other = await newTab(page);
   await offers(other).click();
   await expect.poll(() => played(other)).toEqual([CUT, WRITE]);
   await press(other, 'Undo', 'Start over');
-  await expectOffers(other, 1, 2);
+  await expectOffers(other, 1);
   await press(page, CRASH);
   await expectOffers(other, 3, 1);
+});
+
+test('a move is kept if the page is left at once', async () => {
+  const { page } = await open();
+  await page
+    .getByRole('button', { name: CUT, exact: true })
+    .first()
+    .evaluate((move: HTMLElement) => {
+      move.click();
+      location.assign('docs/index.html');
+    });
+  await page.waitForURL(/docs\//);
+  await expectOffers(await newTab(page), 1);
+});
+
+test('equal attempts count once towards the limit', async () => {
+  const { page } = await open();
+  await plant(page, [{ challenge: 'two-leaders', at: Date.now() - DAY_MS }, ...Array(19).fill({})]);
+  for (let i = 0; i < 20; i++) await press(page, CUT, 'Start over');
+  await expectOffers(page, 1);
+  await expectOffers(await newTab(page, `challenges.html${challengeHash('two-leaders')}`), 1);
+});
+
+test('Clear list deletes the attempts, and only a new move stores that of another tab again', async () => {
+  const { page } = await open();
+  await plant(page, ['{"chall']);
+  await press(page, CUT);
+  const list = await newTab(page, 'challenges.html');
+  await press(list, 'Clear list', 'Undo');
+  await list.getByText('has 1 unfinished attempt. 1 damaged record cannot be opened.').waitFor();
+  await press(list, 'Clear list');
+  await list.getByText('The unfinished attempts are deleted.').waitFor();
+  await page.reload();
+  await expect.poll(() => played(page)).toEqual([CUT]);
+  await list.locator(`[data-challenge="${ID}"]`).click();
+  await expectOffers(list);
+  await press(page, WRITE);
+  await expectOffers(list, 2);
 });
 
 test('a continued attempt that is solved counts, and is no longer offered', async () => {

@@ -7,6 +7,7 @@ import { faults } from './axe.js';
 import { replaceText } from './builder-text.js';
 import { ready } from './element.js';
 import { useSite, type Visit, watch } from './harness.js';
+import { overPlainHttp } from './plain-http.js';
 import { saved } from './saving.js';
 
 const site = useSite();
@@ -43,12 +44,6 @@ async function visit(path = EMBED): Promise<Visit> {
 async function follow(page: Page, name: string, address: RegExp): Promise<void> {
   await page.locator('.site-bar').getByRole('link', { name, exact: true }).click();
   await page.waitForURL(address);
-}
-
-/** Leaves the page first, because closing it does not wait for its `pagehide`. */
-async function close(page: Page): Promise<void> {
-  await page.goto(`${site.url}docs/index.html`);
-  await page.close();
 }
 
 async function titles(page: Page): Promise<string[]> {
@@ -136,22 +131,34 @@ describe.for([
     await expect(titles(page)).resolves.toEqual([MINE]);
   });
 
+  test('that another tab has cleared is stored again only by an edit', async () => {
+    const page = await make();
+    await choose(await newTab(), 'Clear list');
+    await follow(page, 'Docs', /docs/);
+    await page.goBack();
+    await expectShown(page);
+    await expect(titles(page)).resolves.toEqual([]);
+    if (kind === 'post') await title(page).fill('Later');
+    else await replaceText(page, `${TEXT}\ntitle Later`);
+    await expect(titles(page)).resolves.toEqual(['Later']);
+  });
+
   test('is offered in a new tab, which starts fresh', async () => {
-    await close(await make());
+    await (await make()).close();
     const { page, problems } = await visit();
     await expect.poll(() => textOf(page)).toContain('S1 wins the election.');
     await button(page, `Continue your last post: ${MINE} · just now`).click();
     await expectShown(page);
     await offer(page).waitFor({ state: 'detached' });
     if (kind === 'post') await title(page).fill('Later');
-    else await replaceText(page, '> Later');
+    else await replaceText(page, `${TEXT}\ntitle Later`);
     await expect(titles(page)).resolves.toEqual(['Later']);
     expect(problems).toEqual([]);
   });
 });
 
 test('Edit this run keeps the edits, also in a new tab', { tags: 'quick' }, async () => {
-  await close(await withPost());
+  await (await withPost()).close();
   const { page, problems } = await visit();
   await offer(page).click();
   await page.getByRole('link', { name: 'Edit this run' }).click();
@@ -211,6 +218,46 @@ test('examples and untouched runs are not stored, and replace no text', async ()
   await expectText(page);
 });
 
+test('a text stays in the list when it is pasted over, or deleted with Backspace', async () => {
+  const page = await withText();
+  await replaceText(page, '> Second');
+  for (const _ of '> Second') await page.keyboard.press('Backspace');
+  await expectText(page, '');
+  await expect(titles(page)).resolves.toEqual(['Second', MINE]);
+  await choose(page, MINE);
+  await expectText(page);
+});
+
+test('an edit is kept if the page is left at once', async () => {
+  const page = await withPost();
+  await title(page).evaluate((field: HTMLInputElement) => {
+    field.value = 'Last';
+    field.dispatchEvent(new Event('input', { bubbles: true }));
+    location.assign('docs/index.html');
+  });
+  await page.waitForURL(/docs/);
+  const other = await newTab();
+  await expect(titles(other)).resolves.toEqual(['Last']);
+});
+
+test('a page that Back has restored does not overwrite later edits', { tags: 'chromium' }, async () => {
+  const plain = await overPlainHttp(STILL);
+  const [first, second] = [await plain.context.newPage(), await plain.context.newPage()];
+  await first.goto(plain.url + EMBED);
+  await replaceText(first, TEXT);
+  await first.evaluate(() => Object.assign(window, { isSamePage: true }).name);
+  await follow(first, 'Docs', /docs/);
+  await second.goto(plain.url + EMBED);
+  await offer(second).click();
+  await expectText(second);
+  await replaceText(second, `${TEXT}\ntitle Second`);
+  await first.evaluate(() => history.back());
+  await expect.poll(() => first.evaluate(() => 'isSamePage' in window)).toBe(true);
+  await expect(titles(first)).resolves.toEqual(['Second']);
+  await replaceText(first, `${TEXT}\ntitle First`);
+  await expect(titles(first)).resolves.toEqual(['First', 'Second']);
+});
+
 test('two tabs never overwrite each other', async () => {
   const first = await withText();
   const second = await newTab();
@@ -219,7 +266,7 @@ test('two tabs never overwrite each other', async () => {
   await replaceText(second, '> Second');
   await expect(titles(second)).resolves.toEqual(['Second', MINE]);
   await replaceText(first, '> First');
-  await expect.poll(() => titles(first)).toEqual(['First', 'Second']);
+  await expect.poll(() => titles(first)).toEqual(['First', MINE, 'Second']);
 });
 
 test('a tab that was away gets its text back, although another has edited it', async () => {
@@ -231,7 +278,7 @@ test('a tab that was away gets its text back, although another has edited it', a
   await replaceText(second, '> Second');
   await follow(first, 'Embed', /embed-builder/);
   await expectText(first);
-  await expect(titles(first)).resolves.toEqual([MINE, 'Second']);
+  await expect(titles(first)).resolves.toEqual(['Second', MINE]);
 });
 
 test.for(['full', 'blocked'])('if storage is %s, the page works and says so once', async (how) => {
@@ -296,4 +343,7 @@ test('the text and the post that 0.1.9 left in a tab open, and the run keeps its
   await page.getByRole('radio', { name: 'Text' }).check();
   await expectText(page, '> Old');
   await expect(titles(page)).resolves.toEqual([MINE, 'Old']);
+  await choose(await newTab(), 'Clear list');
+  await page.reload();
+  await expect(titles(page)).resolves.toEqual([]);
 });

@@ -3,7 +3,7 @@ import type { Language } from '../../src/i18n/index.js';
 import { plainText } from '../../src/model/lesson.js';
 import { readText } from '../../src/util/decode.js';
 import { challengeHash, exercisesHash } from './address.js';
-import { unfinishedAttempts } from './attempts.js';
+import { attempts } from './attempts.js';
 import { EMPTY_INDEX, type Entry, LEVELS, loadIndex, nextOf, type Result, storedResults, tasksOf } from './index.js';
 import { STRINGS, type Strings } from './strings.js';
 import type { View } from './view.js';
@@ -16,6 +16,7 @@ export class ListView implements View {
   readonly #redraw: () => void;
   #index = EMPTY_INDEX;
   #fileProblem: ((t: Strings) => string) | null = null;
+  #undoClear: (() => void) | null = null;
   readonly #seed = 1 + Math.floor(Math.random() * 99_999);
 
   constructor(redraw: () => void) {
@@ -35,7 +36,7 @@ export class ListView implements View {
     const next = nextOf(onPath, results) ?? nextOf(puzzles, results) ?? nextOf(tasks, results);
     const progress = (entries: Entry[]) =>
       html`<small class="progress">${t.progress(entries.filter(({ id }) => results.has(id)).length, entries.length)}</small>`;
-    const begun = new Set(unfinishedAttempts().map(({ challenge }) => challenge));
+    const begun = new Set(attempts.refresh().map(({ challenge }) => challenge));
     const item = (entry: Entry, note: string) => entryItem(t, entry, note, results.get(entry.id), begun.has(entry.id));
     const content = html`
       <div class="list">
@@ -44,6 +45,7 @@ export class ListView implements View {
             <h1 tabindex="-1">${t.heading}</h1>
             <p>${t.intro}</p>
             ${next ? html`<a class="button primary large" href=${challengeHash(next.id)}>${results.size === 0 ? t.start : t.resume(next.title)}</a>` : nothing}
+            ${this.#attemptsLine(t)}
           </div>
           <section class="card">
             <h2>${t.exercises}</h2>
@@ -80,6 +82,24 @@ export class ListView implements View {
         </section>
       </div>`;
     return { title: t.heading, content };
+  }
+
+  /** Undo is the same button as Clear list, so that it keeps the focus. */
+  #attemptsLine(t: Strings): TemplateResult | typeof nothing {
+    const { items, damaged } = attempts;
+    const isEmpty = items.length + damaged.length === 0;
+    const undo = isEmpty ? this.#undoClear : null;
+    if (isEmpty && !undo) return nothing;
+    const press = () => {
+      undo?.();
+      this.#undoClear = undo ? null : attempts.clear();
+      this.#redraw();
+    };
+    return html`
+      <p class="stored-attempts">
+        <span role="status">${undo ? t.cleared : t.attemptCount(items.length)} ${damaged.length > 0 ? t.damaged(damaged.length) : nothing}</span>
+        <button type="button" class="button" @click=${press}>${undo ? t.undo : t.clear}</button>
+      </p>`;
   }
 
   readonly #openFile = async ({ target }: Event): Promise<void> => {

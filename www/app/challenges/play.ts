@@ -6,8 +6,9 @@ import type { PlaygroundEvents } from '../../src/state/run-monitor.js';
 import { describeAge } from '../age.js';
 import { learnUrl } from '../learn-url.js';
 import { finished, finishedAll, markFinished } from '../progress.js';
+import { ItemWriter } from '../stored-list.js';
 import { challengeHash, type Place } from './address.js';
-import { AttemptWriter, unfinishedAttempts } from './attempts.js';
+import { attempts } from './attempts.js';
 import { EMPTY_INDEX, type Entry, loadIndex, nextOf, type Stop, storedResults, tasksOf } from './index.js';
 import { STRINGS } from './strings.js';
 import type { View } from './view.js';
@@ -21,18 +22,17 @@ export class PlayView implements View {
   readonly #challenge: string;
   readonly #beat: string;
   readonly #redraw: () => void;
-  readonly #writer: AttemptWriter;
+  readonly #writer = new ItemWriter(attempts);
   #index = EMPTY_INDEX;
   #moves: string;
   #isSolved = false;
-  #isSaved = true;
 
   constructor({ challenge, moves, beat }: Extract<Place, { view: 'play' }>, redraw: () => void) {
     this.#beat = beat;
     this.#challenge = challenge;
     this.#redraw = redraw;
     this.#moves = moves;
-    this.#writer = new AttemptWriter(challenge, moves);
+    this.#writer.open((attempt) => attempt.challenge === challenge && attempt.moves === moves);
     this.#element.setAttribute('challenge', challenge);
     this.#element.setAttribute('moves', moves);
     this.#element.setAttribute('loading', 'eager');
@@ -42,7 +42,7 @@ export class PlayView implements View {
   }
 
   async prepare(language: Language): Promise<void> {
-    [this.#index] = await Promise.all([loadIndex(language), this.#writer.prepare()]);
+    this.#index = await loadIndex(language);
   }
 
   render(language: Language): { title: string; content: TemplateResult } {
@@ -74,7 +74,7 @@ export class PlayView implements View {
           ${puzzle ? html`<span class="level">${t.levels[puzzle.level]}</span>` : nothing}
           ${lessons.length > 0 ? html`<span class="lessons">${puzzle ? t.goesWith : t.taskOf}${lessons}</span>` : nothing}
           ${this.#moves === '' ? this.#offer(language) : nothing}
-          ${this.#isSaved ? nothing : html`<span class="not-saved" role="alert">${t.notSaved}</span>`}
+          ${this.#writer.hasFailed ? html`<span class="not-saved" role="alert">${t.notSaved}</span>` : nothing}
           ${next && !this.#isSolved ? html`<a class="next" href=${next.href}>${t.skip}</a>` : nothing}
         </nav>
         ${this.#element}
@@ -85,7 +85,8 @@ export class PlayView implements View {
   /** Links to the unfinished attempts at this challenge, newest first. */
   #offer(language: Language): TemplateResult | typeof nothing {
     const t = STRINGS[language];
-    const links = unfinishedAttempts()
+    const links = attempts
+      .refresh()
       .filter(({ challenge }) => challenge === this.#challenge)
       .map(
         ({ moves, count, at }) =>
@@ -96,10 +97,9 @@ export class PlayView implements View {
   }
 
   #store(moves: string, isSolved: boolean): void {
-    this.#isSaved = true;
-    if (moves === '') this.#writer.startOver();
-    else if (isSolved) this.#writer.finish();
-    else this.#isSaved = this.#writer.save(moves, decodeMoves(moves).length);
+    if (moves === '') this.#writer.open();
+    else if (isSolved) this.#writer.remove();
+    else this.#writer.save({ challenge: this.#challenge, moves, count: decodeMoves(moves).length });
   }
 
   #onChange({ moves, solved, helped, replayed }: ChallengeChange): void {

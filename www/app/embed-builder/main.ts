@@ -29,7 +29,7 @@ import { PictureSection } from './picture/section.js';
 import { Preview, type ShowOptions } from './preview.js';
 import { KeptWork } from './recent/kept-work.js';
 import { RecentList } from './recent/list.js';
-import { type Item, RecentStore } from './recent/store.js';
+import { type Item, recentWork } from './recent/store.js';
 import { STRINGS, type Strings } from './strings.js';
 import { examplesIn } from './text/examples.js';
 import { TextBox } from './text/text-box.js';
@@ -58,7 +58,7 @@ const output: Output = {
   site: new URL('.', location.href).href,
   notice: null,
 };
-const work = new KeptWork(new RecentStore(() => localStorage));
+const work = new KeptWork();
 const recent = new RecentList({ work, isShown: (item) => work.isShown(item, choices), open: openItem, onChange: draw });
 let choices = choicesFor(location);
 const namesWork = choices.text !== null || choices.source === 'run';
@@ -95,6 +95,7 @@ function edit(changed: Partial<Choices>): void {
 }
 
 function type(text: string): void {
+  if (choices.text === null) work.openText(firstExample());
   choices = { ...choices, text };
   work.keep(choices);
   // Browsers limit how often a page may change its address.
@@ -165,7 +166,7 @@ function writeAddress(): void {
   const address = addressOf(choices, firstExample());
   isAddressTooLong = address !== null && address.length > MAX_ADDRESS;
   if (address && !isAddressTooLong) history.replaceState(null, '', address);
-  work.saveDrafts(choices);
+  work.saveDrafts();
 }
 
 function showPreview(options: Omit<ShowOptions, 'language'> = {}): void {
@@ -257,10 +258,9 @@ function open(opened: Choices): void {
 }
 
 addEventListener('hashchange', () => open(choicesFor(location)));
-addEventListener('pagehide', () => work.suspend());
 addEventListener('pageshow', ({ persisted }) => {
   if (!persisted) return;
-  work.resume();
+  recentWork.refresh();
   draw();
 });
 onThemeChange(draw);

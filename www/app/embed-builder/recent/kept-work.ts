@@ -1,30 +1,26 @@
 // Decides what of the page's work is stored, and which stored post a posted run continues.
 
 import { addressOf, type Captioned, type Choices, choicesFor, defined, runIdIn } from '../choices.js';
-import { isExample } from '../text/examples.js';
-import { OpenItem } from './open-item.js';
-import type { Item, RecentStore } from './store.js';
-import { clearDrafts, postDraft, savePostDraft, saveTextDraft, textDraft } from './tab-drafts.js';
+import { OpenItem, OpenText } from './open-item.js';
+import { type Item, recentWork } from './store.js';
+import { clearDrafts, draftOf, saveDraft } from './tab-drafts.js';
 
 export class KeptWork {
-  readonly store: RecentStore;
-  readonly #text: OpenItem;
-  readonly #post: OpenItem;
+  readonly #text = new OpenText();
+  readonly #post = new OpenItem('post');
+  readonly #items = [this.#text, this.#post];
 
-  constructor(store: RecentStore) {
-    this.store = store;
-    this.#text = new OpenItem(store, 'text');
-    this.#post = new OpenItem(store, 'post');
-    this.#restoreDrafts();
+  constructor() {
+    for (const item of this.#items) restoreDraft(item);
   }
 
   get hasFailed(): boolean {
-    return this.#text.hasFailed || this.#post.hasFailed;
+    return this.#items.some(({ writer }) => writer.hasFailed);
   }
 
   /** The text to open with. The one in the address wins, unless this tab's draft was typed at this address. */
   textAt(inAddress: string | null): string | null {
-    const draft = textDraft();
+    const draft = draftOf('text');
     return draft && (inAddress === null || draft.address === location.href) ? draft.content : inAddress;
   }
 
@@ -54,12 +50,8 @@ export class KeptWork {
     const { source, text, textOptions } = choices;
     const post = postOf(choices);
     if (post !== null) this.#post.keep(post);
-    if (source === 'text' && text !== null) {
-      // Deleting everything starts a new text.
-      if (isWorthKeeping(text)) this.#text.keep(text, defined(textOptions));
-      else this.#text.open(text);
-    }
-    this.saveDrafts(choices);
+    if (source === 'text' && text !== null) this.#text.keep(text, defined(textOptions));
+    this.saveDrafts();
   }
 
   /** Stores a run that has just been posted, in place of its earlier post. That stays too if some of its captions no longer fit. */
@@ -67,28 +59,29 @@ export class KeptWork {
     const before = earlier?.annotations.unplaced ?? [];
     const isAllPlaced = (choices.annotations.unplaced ?? []).every((text) => before.includes(text));
     this.openPost(isAllPlaced ? earlier : null);
-    if (earlier || hasActions) this.keep(choices);
+    if (!earlier && !hasActions) return;
+    this.keep(choices);
+    // The list may have had this post already.
+    this.openPost(choices);
   }
 
-  saveDrafts(choices: Choices): void {
-    if (choices.text !== null) saveTextDraft({ content: choices.text, isKept: this.#text.isKept });
-    const { content, isKept } = this.#post;
-    if (content !== null) savePostDraft({ content, isKept });
+  saveDrafts(): void {
+    for (const { kind, content, isKept, writer } of this.#items)
+      if (content !== null) saveDraft(kind, { content, address: location.href, isKept, isSaved: !writer.hasFailed });
   }
 
   /** The address of the post whose edits a posted run may inherit: that of the same run, or else this tab's last. */
   earlierPost(runId: string | undefined): string {
-    const draft = postDraft();
+    const draft = draftOf('post');
     const isOfRun = (address: string): boolean => runId !== undefined && runIdIn(address) === runId;
     if (draft?.isKept && isOfRun(draft.content)) return draft.content;
-    this.store.refresh();
-    const stored = this.store.items.find(({ kind, content }) => kind === 'post' && isOfRun(content));
+    const stored = recentWork.refresh().find(({ kind, content }) => kind === 'post' && isOfRun(content));
     return (stored ?? draft)?.content ?? '';
   }
 
   /** Empties the list. The work that is shown returns to it with its next edit. Returns a function that undoes this. */
   clear(): () => void {
-    const undo = this.store.clear();
+    const undo = recentWork.clear();
     clearDrafts();
     this.#reopen();
     return () => {
@@ -97,33 +90,20 @@ export class KeptWork {
     };
   }
 
-  /** The page is being left. */
-  suspend(): void {
-    for (const item of [this.#text, this.#post]) item.release();
-  }
-
-  /** The page has returned from the browser's back/forward cache. */
-  resume(): void {
-    this.store.refresh();
-    this.#restoreDrafts();
-    this.#reopen();
-  }
-
   #reopen(): void {
-    for (const item of [this.#text, this.#post]) item.open(item.content);
-  }
-
-  /** A draft is missing from the list if 0.1.9 wrote it, if storage was full, or if another tab has edited it since. */
-  #restoreDrafts(): void {
-    const text = textDraft();
-    if (text?.isKept && isWorthKeeping(text.content)) this.#text.restore(text.content);
-    const draft = postDraft();
-    const post = draft?.isKept ? postOf(choicesFor({ search: '', hash: draft.content })) : null;
-    if (post !== null) this.#post.restore(post);
+    for (const item of this.#items) item.open(item.content);
   }
 }
 
-const isWorthKeeping = (text: string): boolean => text.trim() !== '' && !isExample(text);
+/** Stores a draft that the list has never received, because 0.1.9 wrote it or storage was full. */
+function restoreDraft(item: OpenItem): void {
+  const draft = draftOf(item.kind);
+  if (!draft?.isKept || draft.isSaved) return;
+  const content = item.kind === 'text' ? draft.content : postOf(choicesFor({ search: '', hash: draft.content }));
+  item.open(content);
+  if (content !== null && !item.isKept) item.keep(content);
+  saveDraft(item.kind, { ...draft, isSaved: !item.writer.hasFailed });
+}
 
 /** The address of the post that is shown. It is read and written once more, so that equal posts have equal addresses. */
 function postOf(choices: Choices): string | null {

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Language } from '../../../src/i18n/index.js';
 import { describeAge } from '../../age.js';
 import type { KeptWork } from './kept-work.js';
-import type { Item } from './store.js';
+import { type Item, recentWork } from './store.js';
 import { STRINGS } from './strings.js';
 import { summaryOf } from './summary.js';
 
@@ -31,7 +31,7 @@ export class RecentList {
 
   /** The offer stays while the user types, so that the editor does not move. */
   offerNewest(): void {
-    const [newest] = this.#host.work.store.items;
+    const [newest] = recentWork.refresh();
     if (newest && !this.#host.isShown(newest)) this.#offeredKey = newest.key;
   }
 
@@ -43,7 +43,7 @@ export class RecentList {
   notes(language: Language): TemplateResult {
     const t = STRINGS[language];
     const { work } = this.#host;
-    const item = work.store.items.find(({ key }) => key === this.#offeredKey);
+    const item = recentWork.items.find(({ key }) => key === this.#offeredKey);
     return html`
       ${
         item && !this.#host.isShown(item)
@@ -67,7 +67,7 @@ export class RecentList {
 
   #content(language: Language): TemplateResult {
     const t = STRINGS[language];
-    const { items, damaged } = this.#host.work.store;
+    const { items, damaged } = recentWork;
     const row = (key: string, title: string, detail = '', isShown = false) => html`
       <li><button type="button" aria-current=${isShown} @click=${() => this.#choose(key)}>
         <span>${title}</span> <small>${detail}</small>
@@ -95,7 +95,7 @@ export class RecentList {
     this.#notice = this.#undoClear = null;
     if (this.#isOpen) {
       // Other tabs may have changed the list.
-      this.#host.work.store.refresh();
+      recentWork.refresh();
       const { top, right } = opener().getBoundingClientRect();
       const { clientWidth, clientHeight } = document.documentElement;
       popover().style.setProperty('--right', `${clientWidth - right}px`);
@@ -105,11 +105,10 @@ export class RecentList {
   };
 
   #choose(key: string): void {
-    const { store } = this.#host.work;
-    const item = store.get(key);
+    const item = recentWork.refresh().find((one) => one.key === key);
     if (!item) {
       popover().togglePopover(true);
-      this.#notice = store.damaged.includes(key) ? 'damaged' : 'gone';
+      this.#notice = recentWork.damaged.includes(key) ? 'damaged' : 'gone';
       this.#host.onChange();
       return;
     }

@@ -1,75 +1,80 @@
 // The text or the post that a page has open, and its place in the list.
 
-import { randomId } from '../../../src/util/random-id.js';
-import type { Item, RecentStore, Work } from './store.js';
+import { ItemWriter } from '../../stored-list.js';
+import { isExample } from '../text/examples.js';
+import { recentWork, type Work } from './store.js';
 
 /**
  * Work is recognised by its content, so a reload, Back and a bookmark all continue the same item, and an address with an older
- * version never replaces a newer one. An item that another page has open is copied at the first edit.
+ * version never replaces a newer one.
  */
 export class OpenItem {
-  /** It has been edited, or it came from the list. Only then are its changes stored. */
+  /** It has been edited, or it came from the list. */
   isKept = false;
-  /** The latest change could not be stored. */
-  hasFailed = false;
   content: string | null = null;
-  readonly #store: RecentStore;
-  readonly #kind: Work['kind'];
-  readonly #id = randomId();
-  #key: string | null = null;
+  readonly kind: Work['kind'];
+  readonly writer = new ItemWriter(recentWork);
 
-  constructor(store: RecentStore, kind: Work['kind']) {
-    this.#store = store;
-    this.#kind = kind;
+  constructor(kind: Work['kind']) {
+    this.kind = kind;
   }
 
   /** Turns to other work, and leaves the previous item as it is. */
   open(content: string | null): void {
-    this.release();
-    const same = this.#itemsWith(content);
-    const free = same.find(({ openIn }) => openIn === undefined);
-    this.#key = free ? this.#store.put({ ...free, openIn: this.#id }) : null;
+    if (content === this.content && this.writer.hasFailed) return;
     this.content = content;
-    this.isKept = same.length > 0;
-    this.hasFailed = false;
+    this.isKept = this.writer.open((item) => item.kind === this.kind && item.content === content);
   }
 
-  /** Stores the work as the newest item. */
   keep(content: string, options: Work['options'] = {}): void {
-    // Undo in the editor may return to a text that is in the list.
-    if (!this.#own()) this.open(content);
-    const key = this.#store.put({
-      key: this.#key ?? undefined,
-      kind: this.#kind,
-      content,
-      options,
-      at: Date.now(),
-      openIn: this.#id,
-    });
-    this.#key = key ?? this.#key;
+    this.writer.save({ kind: this.kind, content, options });
     this.content = content;
     this.isKept = true;
-    this.hasFailed = key === null;
+  }
+}
+
+/** Replacing or deleting most of a text keeps the earlier text, and starts a new item. */
+export class OpenText extends OpenItem {
+  /** The text before the current series of deletions. `null` once that has an item of its own. */
+  #beforeDeletions: string | null = null;
+
+  constructor() {
+    super('text');
   }
 
-  /** Lets another page continue the item. */
-  release(): void {
-    const own = this.#own();
-    if (own) this.#store.put({ ...own, openIn: undefined });
-    this.#key = null;
+  override open(text: string | null): void {
+    super.open(text);
+    this.#beforeDeletions = text;
   }
 
-  /** Puts work into the list unless it is there, and does not open it. */
-  restore(content: string): void {
-    if (this.#itemsWith(content).length === 0) this.#store.put({ kind: this.#kind, content, at: Date.now() });
+  override keep(text: string, options: Work['options'] = {}): void {
+    const previous = this.content ?? '';
+    const common = commonLength(previous, text);
+    const isDeletion = common === text.length;
+    const isDeletedAtOnce = text === '' && previous.trim().includes('\n');
+    const earlier = isDeletion && !isDeletedAtOnce ? this.#beforeDeletions : previous;
+    if (earlier !== null && (common <= earlier.length / 2 || !isWorthKeeping(text))) {
+      if (!isWorthKeeping(earlier)) this.writer.remove();
+      else if (this.isKept) super.keep(earlier, options);
+      // Undo in the editor may return to a text that is in the list.
+      this.open(isDeletion ? null : text);
+    }
+    if (!isDeletion) this.#beforeDeletions = text;
+    if (isWorthKeeping(text)) super.keep(text, options);
+    else {
+      this.writer.remove();
+      this.open(text);
+    }
   }
+}
 
-  #own(): Item | undefined {
-    const item = this.#store.get(this.#key);
-    return item?.openIn === this.#id ? item : undefined;
-  }
+const isWorthKeeping = (text: string): boolean => text.trim() !== '' && !isExample(text);
 
-  #itemsWith(content: string | null): Item[] {
-    return this.#store.items.filter((item) => item.kind === this.#kind && item.content === content);
-  }
+/** The number of characters that two texts share at their starts and at their ends. */
+function commonLength(a: string, b: string): number {
+  const most = Math.min(a.length, b.length);
+  let length = 0;
+  while (length < most && a[length] === b[length]) length++;
+  for (let end = -1; length < most && a.at(end) === b.at(end); end--) length++;
+  return length;
 }

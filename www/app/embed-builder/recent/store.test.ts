@@ -1,27 +1,26 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { OpenItem } from './open-item.js';
-import { MAX_AGE_MS, MAX_ITEMS, MAX_LENGTH, RecentStore } from './store.js';
+import { MAX_AGE_MS, MAX_ITEMS } from '../../stored-list.js';
+import { examplesIn } from '../text/examples.js';
+import { type OpenItem, OpenText } from './open-item.js';
+import { MAX_LENGTH, recentWork } from './store.js';
 import { STRINGS } from './strings.js';
 import { summaryOf } from './summary.js';
 
 const PREFIX = 'raft-playground-embed-recent ';
-const records = new Map<string, string>();
-const storage = {
-  get length() {
-    return records.size;
-  },
-  key: (at: number) => [...records.keys()][at] ?? null,
-  getItem: (key: string) => records.get(key) ?? null,
-  setItem: (key: string, value: string) => void records.set(key, value),
-  removeItem: (key: string) => void records.delete(key),
-} as Storage;
+const STORY = 'servers 3\nelect S2\n> My first story.';
+const OTHER = 'servers 5\ncrash S1\n> Another one.';
+let records: Record<string, string>;
+let events: EventTarget;
+const methods = {
+  setItem: (key: string, value: string) => Object.assign(records, { [key]: value }),
+  removeItem: (key: string) => delete records[key],
+};
 
-const list = (): RecentStore => new RecentStore(() => storage);
-const texts = (): string[] => list().items.map(({ content }) => content);
+const texts = (): string[] => recentWork.refresh().map(({ content }) => content);
 
 /** The text of a page that has just loaded. */
 function page(text: string | null = null): OpenItem {
-  const item = new OpenItem(list(), 'text');
+  const item = new OpenText();
   item.open(text);
   return item;
 }
@@ -32,14 +31,25 @@ function type(item: OpenItem, text: string): OpenItem {
   return item;
 }
 
+function holdBackspace(item: OpenItem, left = 0): OpenItem {
+  while (item.content && item.content.length > left) type(item, item.content.slice(0, -1));
+  return item;
+}
+
 beforeEach(() => {
-  records.clear();
+  records = Object.create(methods);
+  events = new EventTarget();
+  vi.stubGlobal('localStorage', records);
+  vi.stubGlobal('addEventListener', events.addEventListener.bind(events));
   vi.useFakeTimers();
 });
-afterEach(() => vi.useRealTimers());
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
 
 test('edits replace one item, also after its page has closed', () => {
-  type(type(page(), 'a'), 'ab').release();
+  type(type(page(), 'a'), 'ab');
   type(page('ab'), 'abc');
   expect(texts()).toEqual(['abc']);
 });
@@ -52,27 +62,71 @@ test('an older version is stored only once it is edited, and beside the newer on
   expect(texts()).toEqual(['ac', 'ab']);
 });
 
-test('of two pages with the same item, the second edits a copy', () => {
-  type(page(), 'a').release();
-  const [first, second] = [page('a'), page('a')];
+test('of two pages with the same item, the later one to edit gets a copy', () => {
+  const [first, second] = [type(page(), 'a'), page('a')];
   type(second, 'a2');
-  expect(texts()).toEqual(['a2', 'a']);
   type(first, 'a1');
-  expect(texts()).toEqual(['a1', 'a2']);
+  type(second, 'a22');
+  expect(texts()).toEqual(['a22', 'a1']);
+});
+
+test('a text that equals another item for a moment leaves that item alone', () => {
+  type(page(), 'ab');
+  const item = type(type(page(), 'a'), 'ab');
+  expect(texts()).toEqual(['ab']);
+  type(item, 'abc');
+  expect(texts()).toEqual(['abc', 'ab']);
+});
+
+test('pasting over a text keeps it, and Undo continues it', () => {
+  const item = type(type(page(), STORY), OTHER);
+  expect(texts()).toEqual([OTHER, STORY]);
+  type(type(item, STORY), `${STORY}!`);
+  expect(texts()).toEqual([`${STORY}!`, OTHER]);
+});
+
+test.for([
+  { left: 30, listed: [STORY.slice(0, 30)] },
+  { left: 3, listed: ['ser', STORY] },
+  { left: 0, listed: [STORY] },
+])('holding Backspace until $left characters are left', ({ left, listed }) => {
+  type(page(), STORY);
+  holdBackspace(page(STORY), left);
+  expect(texts()).toEqual(listed);
+});
+
+test('deleting a whole text at once keeps its last version', () => {
+  type(holdBackspace(type(page(), STORY), 30), '');
+  expect(texts()).toEqual([STORY.slice(0, 30)]);
+});
+
+test('deleting an example stores nothing', () => {
+  holdBackspace(page(examplesIn('en')[0]?.text));
+  expect(texts()).toEqual([]);
+});
+
+test('leaving stores an edit that has failed, and only once', () => {
+  type(page(), 'x'.repeat(MAX_LENGTH - 100));
+  type(page(), STORY);
+  for (const listed of [[STORY], []]) {
+    recentWork.clear();
+    events.dispatchEvent(new Event('pagehide'));
+    expect(texts()).toEqual(listed);
+  }
 });
 
 test('the oldest items go when there are too many, or when they expire', () => {
   for (let i = 0; i <= MAX_ITEMS; i++) type(page(), `${i}`);
-  expect([records.size, texts().at(-1)]).toEqual([MAX_ITEMS, '1']);
+  expect([Object.keys(records).length, texts().at(-1)]).toEqual([MAX_ITEMS, '1']);
   vi.advanceTimersByTime(MAX_AGE_MS);
-  expect([texts(), records.size]).toEqual([[`${MAX_ITEMS}`], 1]);
+  expect([texts(), Object.keys(records).length]).toEqual([[`${MAX_ITEMS}`], 1]);
 });
 
 test('an edit that does not fit fails, and removes nothing', () => {
   type(page(), 'x'.repeat(MAX_LENGTH / 2));
   const item = type(type(page(), 'a'), 'y'.repeat(MAX_LENGTH / 2));
-  expect([item.hasFailed, texts().length, texts()[0]]).toEqual([true, 2, 'a']);
-  expect([type(item, 'b').hasFailed, texts().length]).toEqual([false, 2]);
+  expect([item.writer.hasFailed, texts().length, texts()[0]]).toEqual([true, 2, 'a']);
+  expect([type(item, 'b').writer.hasFailed, texts().length]).toEqual([false, 3]);
 });
 
 test.for([
@@ -86,16 +140,16 @@ test.for([
   '{"version":1,"kind":"text","content":"a","at":1,"options":{"show":1}}',
   '{"version":1,"kind":"post","content":"a","at":1}',
 ])('the record %j is damaged, and takes the place of no other', (record) => {
-  records.set(`${PREFIX}bad`, record);
+  localStorage.setItem(`${PREFIX}bad`, record);
   for (let i = 0; i < MAX_ITEMS; i++) type(page(), `${i}`);
-  expect([list().damaged, texts().length]).toEqual([[`${PREFIX}bad`], MAX_ITEMS]);
+  expect([recentWork.damaged, texts().length]).toEqual([[`${PREFIX}bad`], MAX_ITEMS]);
 });
 
 test('clearing leaves other data alone, and can be undone', () => {
-  records.set('raft-playground-tour', 'over');
+  localStorage.setItem('raft-playground-tour', 'over');
   type(page(), 'a');
-  const undo = list().clear();
-  expect([...records.keys()]).toEqual(['raft-playground-tour']);
+  const undo = recentWork.clear();
+  expect(Object.keys(records)).toEqual(['raft-playground-tour']);
   undo();
   expect(texts()).toEqual(['a']);
 });

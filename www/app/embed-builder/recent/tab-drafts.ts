@@ -1,38 +1,33 @@
 // This tab's last text and last post, in sessionStorage. They outlive a failure of the list, and another tab's edits to it.
 // This is stored data: see docs/compatibility.md.
 
-const TEXT_KEY = 'raft-playground-embed-draft';
-const POST_KEY = 'raft-playground-embed-run';
+import type { Work } from './store.js';
+
+const KEYS = { text: 'raft-playground-embed-draft', post: 'raft-playground-embed-run' };
+const CONTENT_FIELDS = { text: 'text', post: 'hash' };
 
 export interface Draft {
   /** The text, or the post's address. */
   content: string;
+  /** The page's address at the time. It has the text only after a pause in typing, and only while the source is the text. */
+  address: unknown;
   /** It belongs in the list of recent work. A draft of 0.1.9 does not say, and counts as kept. */
   isKept: boolean;
+  /** The list has received it, so only a new edit stores it again. */
+  isSaved: boolean;
 }
 
-/** The address has the text only after a pause in typing, and only while the source is the text. */
-export function saveTextDraft({ content, isKept }: Draft): void {
-  write(TEXT_KEY, { address: location.href, text: content, isKept });
+export function saveDraft(kind: Work['kind'], { content, ...rest }: Draft): void {
+  write(KEYS[kind], { [CONTENT_FIELDS[kind]]: content, ...rest });
 }
 
-/** `address` is the one at which the text was typed. */
-export function textDraft(): (Draft & { address: unknown }) | null {
-  const { address, text, isKept } = read(TEXT_KEY);
-  return typeof text === 'string' ? { address, content: text, isKept: isKept !== false } : null;
-}
-
-export function savePostDraft({ content, isKept }: Draft): void {
-  write(POST_KEY, { hash: content, isKept });
-}
-
-export function postDraft(): Draft | null {
-  const { hash, isKept } = read(POST_KEY);
-  return typeof hash === 'string' ? { content: hash, isKept: isKept !== false } : null;
+export function draftOf(kind: Work['kind']): Draft | null {
+  const { [CONTENT_FIELDS[kind]]: content, address, isKept, isSaved } = read(KEYS[kind]);
+  return typeof content === 'string' ? { content, address, isKept: isKept !== false, isSaved: isSaved === true } : null;
 }
 
 export function clearDrafts(): void {
-  for (const key of [TEXT_KEY, POST_KEY]) write(key, null);
+  for (const key of Object.values(KEYS)) write(key, null);
 }
 
 function read(key: string): Record<string, unknown> {
