@@ -2,17 +2,24 @@
 
 import { expect, onTestFailed, test } from 'vitest';
 import { useSite } from './harness.js';
+import { overPlainHttp } from './plain-http.js';
+import { markLeaving } from './visitor/pages.js';
 import { findWork } from './visitor/search.js';
 import { chooseStep, MOVING_STEPS, STEPS, type Step } from './visitor/steps.js';
 import { Visitor } from './visitor/visitor.js';
 
 const site = useSite();
 
+const OPTIONS = { viewport: { width: 1366, height: 660 }, reducedMotion: 'reduce' } as const;
+
 /** `plan` has, for each step, those that the visitor chooses from. */
-async function walk(seed: number, plan: Step[][]): Promise<void> {
-  const context = await site.newContext({ viewport: { width: 1366, height: 660 }, reducedMotion: 'reduce' });
+async function walk(seed: number, plan: Step[][], isPlainHttp = false): Promise<void> {
+  const { context, url } = isPlainHttp
+    ? await overPlainHttp(OPTIONS)
+    : { context: await site.newContext(OPTIONS), url: site.url };
   await context.addInitScript(() => location.host && localStorage.setItem('raft-playground-tour', 'over'));
-  const visitor = new Visitor(context, site.url, seed);
+  await context.addInitScript(markLeaving);
+  const visitor = new Visitor(context, url, seed);
   const log: string[] = [];
   onTestFailed(({ task }) => {
     const [error] = task.result?.errors ?? [];
@@ -24,7 +31,7 @@ async function walk(seed: number, plan: Step[][]): Promise<void> {
     const step = await chooseStep(visitor, steps);
     log.push(`${index + 1}. ${step.name}`);
     const detail = String((await step.take(visitor)) ?? '').slice(0, 100);
-    log.push(`${log.pop()}${detail && ` (${detail})`} → ${visitor.page.url().slice(site.url.length).slice(0, 50)}`);
+    log.push(`${log.pop()}${detail && ` (${detail})`} → ${visitor.page.url().slice(url.length).slice(0, 50)}`);
   }
 
   log.push('close all tabs, and search in a new one');
@@ -50,7 +57,11 @@ test('a short walk loses nothing', { tags: ['quick', 'chromium'] }, async () => 
   );
 });
 
-for (let seed = 1; seed <= 10; seed++)
-  test(`the walk with seed ${seed} loses nothing`, { tags: ['nightly', 'chromium'] }, () =>
-    walk(seed, Array(30).fill(STEPS)),
+for (let seed = 1; seed <= 10; seed++) {
+  const isPlainHttp = seed % 2 === 0;
+  test(
+    `the walk with seed ${seed} loses nothing${isPlainHttp ? ' over plain http' : ''}`,
+    { tags: ['nightly', 'chromium'] },
+    () => walk(seed, Array(30).fill(STEPS), isPlainHttp),
   );
+}

@@ -17,7 +17,7 @@ const MARK = new RegExp(`\\b(?:${FIELDS.join('|')})_\\d+\\b`, 'g');
 
 export const marksIn = (text: string): string[] => [...new Set(text.match(MARK))];
 
-/** The visitor only adds to its work, so a later version of a piece includes the earlier ones. */
+/** The visitor adds to a piece or starts another, so a later version of a piece includes the earlier ones. */
 const includes = (whole: Piece, part: Piece): boolean =>
   whole.kind === part.kind && part.marks.every((mark) => whole.marks.includes(mark));
 

@@ -38,9 +38,17 @@ export const playedMoves = (page: Page): Locator => page.locator('.played-moves 
 export const attemptOffers = (page: Page): Locator =>
   page.getByRole('group', { name: 'Unfinished attempts' }).getByRole('link');
 
+/** Runs in each page. An outdated page reloads when Back restores it, and `arrive` must wait for that. */
+export function markLeaving(): void {
+  addEventListener('beforeunload', () => Reflect.set(window, 'isLeaving', true));
+  addEventListener('pageshow', () => Reflect.deleteProperty(window, 'isLeaving'));
+}
+
 /** Waits until the page is at this place, and shows what its address names. */
 export async function arrive(page: Page, place: Place = placeOf(page.url())): Promise<void> {
-  await page.waitForURL((url) => placeOf(url) === place);
+  await page.waitForURL((url) => placeOf(url) === place, { waitUntil: 'commit' });
+  // A page from the back/forward cache has no `load` event.
+  await page.waitForFunction(() => document.readyState === 'complete' && !('isLeaving' in window));
   // The page handles a new hash in a later task.
   await drawn(page);
   if (place === 'sandbox') {

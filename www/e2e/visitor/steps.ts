@@ -4,6 +4,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { learnPath } from '../../../tools/scripts/site/page.mjs';
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import { replaceText } from '../builder-text.js';
 import { clickControl, openLayout, openPanel } from '../element.js';
 import {
   arrive,
@@ -103,6 +104,18 @@ const RUN_STEPS: Step[] = [
     },
   },
   {
+    name: 'duplicate the tab, and write in both',
+    weight: 2,
+    isPossible: hasRoomForTab,
+    async take(visitor) {
+      await toSandbox(visitor.page);
+      await visitor.duplicateTab();
+      const inCopy = await write(visitor);
+      await visitor.switchToTab(visitor.tabs.length - 2);
+      return [inCopy, await write(visitor)];
+    },
+  },
+  {
     name: 'start over',
     weight: 2,
     isPossible: ({ page }) => isAt(page, 'sandbox', 'challenge'),
@@ -133,18 +146,33 @@ async function editCaption(visitor: Visitor): Promise<string> {
   return visitor.make('caption', (mark) => append(caption, mark));
 }
 
+async function toText(page: Page): Promise<void> {
+  if (!isAt(page, 'embed')) await followBar(page, 'Embed');
+  await source(page, 'Text').check();
+}
+
 const EMBED_STEPS: Step[] = [
   {
     name: 'edit the Embed text',
     weight: 2,
     async take(visitor) {
       const { page } = visitor;
-      if (!isAt(page, 'embed')) await followBar(page, 'Embed');
-      await source(page, 'Text').check();
+      await toText(page);
       return visitor.make('text', async (mark) => {
         await page.locator('.cm-content').press('ControlOrMeta+End');
         await page.keyboard.insertText(`\n> ${mark}`);
       });
+    },
+  },
+  {
+    name: 'paste over the Embed text',
+    weight: 3,
+    async take(visitor) {
+      await toText(visitor.page);
+      // With its mark at both ends, it replaces most of any other text.
+      return visitor.make('text', (mark) =>
+        replaceText(visitor.page, `title ${mark} begins\nservers 3\nelect S1\n> ${mark}`),
+      );
     },
   },
   {
@@ -177,6 +205,25 @@ const EMBED_STEPS: Step[] = [
   },
 ];
 
+const offeredMoves = (page: Page): Locator => page.locator('[data-move]:not([data-move="wait"]):visible');
+
+/** Resolves to the attempt's marks. */
+async function move(visitor: Visitor, index?: number): Promise<unknown> {
+  const { page } = visitor;
+  const moves = offeredMoves(page);
+  await moves.first().waitFor();
+  const before = await playedMoves(page).count();
+  await moves.nth(index ?? (await anyIndex(visitor, moves))).click();
+  await playedMoves(page).nth(before).waitFor();
+  await visitor.remember();
+  return visitor.model.pieces.at(-1)?.marks;
+}
+
+async function restart(page: Page): Promise<void> {
+  await button(page, 'Start over').click();
+  await playedMoves(page).first().waitFor({ state: 'detached' });
+}
+
 const CHALLENGE_STEPS: Step[] = [
   {
     name: 'make a move in a challenge',
@@ -186,15 +233,24 @@ const CHALLENGE_STEPS: Step[] = [
       if (!isAt(page, 'challenge')) await openChallenge(page, random.pick(CHALLENGES));
       const isContinued = (await attemptOffers(page).count()) > 0 && random.chance(0.5);
       if (isContinued) await chooseAttempt(page, await anyIndex(visitor, attemptOffers(page)));
-      const moves = page.locator('[data-move]:not([data-move="wait"]):visible');
       // An attempt that has failed offers no move.
-      if ((await moves.count()) === 0) await button(page, 'Start over').click();
-      await moves.first().waitFor();
-      const before = await playedMoves(page).count();
-      await moves.nth(await anyIndex(visitor, moves)).click();
-      await playedMoves(page).nth(before).waitFor();
-      await visitor.remember();
-      return visitor.model.pieces.at(-1)?.marks;
+      if ((await offeredMoves(page).count()) === 0) await restart(page);
+      return move(visitor);
+    },
+  },
+  {
+    name: 'restart a challenge repeatedly, after the same move',
+    weight: 1,
+    async take(visitor) {
+      const { page, random } = visitor;
+      await openChallenge(page, random.pick(CHALLENGES));
+      // A list holds 20 items.
+      const times = random.pick([2, 20]);
+      for (let i = 0; i < times; i++) {
+        await move(visitor, 0);
+        await restart(page);
+      }
+      return `${times} times`;
     },
   },
 ];
@@ -238,7 +294,7 @@ const NAVIGATION_STEPS: Step[] = [
     weight: 3,
     isPossible: ({ page }) => page.evaluate(() => navigation.canGoBack),
     async take({ page }) {
-      await page.goBack();
+      await page.goBack({ waitUntil: 'commit' });
       await arrive(page);
     },
   },
