@@ -22,8 +22,9 @@ function sampleOf({ key, term }: PostKeyItem): { width: number; marks: Mark[] } 
       return { width: 0, marks: [] };
     case 'commit':
       return { width: 7, marks: [path('M1 2v12', COMMIT_BAR)] };
+    case 'snapshot':
     case 'term':
-      return sample(swatch(), label(String(term), 9, 8, { size: 11, weight: '600' }));
+      return sample(swatch(), label(String(term || '≤'), 9, 8, { size: 11, weight: '600' }));
     case 'conflict':
       return sample(swatch({ stroke: LIGHT.candidate }), hatching(SWATCH));
     case 'pending':

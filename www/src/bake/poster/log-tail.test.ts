@@ -27,11 +27,17 @@ const textsOf = ({ marks }: Block) => marks.flatMap((mark) => (mark.kind === 'te
 const writes = (count: number, key = 'x') => Array.from({ length: count }, (_, i) => `write ${key} = ${i}`).join('\n');
 const LED = 'servers 3\nelect S1';
 const LONG = `${LED}\n${writes(10)}`;
+const GROWN = `${LED}\nadd S4\nadd S5\n${writes(7)}`;
 const DIVERGED = `${LED}\nisolate S1\nwrite y = 1 to S1\nelect S2`;
 
 test('old columns give way to commands, which stay on one line where five columns fit', async () => {
   const tail = tailOf(await columnsOf(LONG));
   expect([tail.first, linesNeeded(tail)]).toEqual([7, 1]);
+});
+
+test('old configuration entries give way to the newest commands, also in a poster', async () => {
+  expect(tailOf(await columnsOf(GROWN)).first).toBe(8);
+  expect(textsOf(await posterOf(GROWN))).toEqual(expect.arrayContaining(['x=2', 'x=6']));
 });
 
 test('where fewer than five fit on one line, a command is below its term', async () => {
@@ -44,6 +50,7 @@ test.each([
   ['all show their commands on two lines', `${LED}\n${writes(6)}`],
   ['three commands would not fit', `${LED}\n${writes(10, 'k'.repeat(30))}`],
   ['an old one is highlighted', `${LONG}\nhighlight S2#2`],
+  ['an old configuration is highlighted', `${GROWN}\nhighlight #2`],
   ['an old one conflicts', `${DIVERGED}\n${writes(9)}`],
   ['an old one was overwritten', `${DIVERGED}\nheal\n${writes(9)}`],
   ['the old ones are given', `logs 1 1 1 1 | 1 1 1 1 | 1 1 1 1\nelect S1\n${writes(6, 'balance')}`],
@@ -79,6 +86,10 @@ test.each([
   [
     `${DIVERGED}\nheal\nwait 1s`,
     ['overwritten', 'term', 'known committed up to here', 'no-op: a new leader’s empty entry'],
+  ],
+  [
+    `${LED}\n${writes(2)}\nwait 200ms\nsnapshot S1\nsnapshot S2\nsnapshot S3\nwrite y = 1`,
+    ['snapshot, with its last index and term', 'term', 'known committed up to here'],
   ],
   ['logs 1 1 | 1 1 | 1', ['not known to be committed', 'term']],
   ['servers 3\nwait 1ms', []],

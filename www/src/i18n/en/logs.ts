@@ -49,6 +49,7 @@ export const logs = {
     term: 'term',
     commit: 'known committed up to here',
     given: 'not known to be committed',
+    snapshot: 'snapshot, with its last index and term',
     noop: 'no-op: a new leader’s empty entry',
   },
   showKey: 'Show the key',

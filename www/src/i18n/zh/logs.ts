@@ -39,7 +39,13 @@ export const logs: Strings['logs'] = {
     wasCommitted: '已提交却被覆盖',
     wasAcknowledged: '已向客户端确认却被覆盖',
   },
-  postKey: { term: '任期', commit: '已知提交到此', given: '不确定是否已提交', noop: 'no-op：新 Leader 写入的空条目' },
+  postKey: {
+    term: '任期',
+    commit: '已知提交到此',
+    given: '不确定是否已提交',
+    snapshot: '快照（末尾条目的索引和任期）',
+    noop: 'no-op：新 Leader 写入的空条目',
+  },
   showKey: '显示图例',
   was: { committed: '曾已提交', acknowledged: '曾向客户端确认' },
   place: (server: number, first: number, last: number): string =>

@@ -10,8 +10,8 @@ export function drawPostKeyItem({ key, text, term }: PostKeyItem): TemplateResul
   const sample =
     key === 'noop'
       ? nothing
-      : key === 'term'
-        ? html`<b class="log-swatch ${termTint(term)}">${term}</b>`
+      : key === 'term' || key === 'snapshot'
+        ? html`<b class="log-swatch ${termTint(term)}">${term || '≤'}</b>`
         : html`<i class="log-swatch ${SAMPLES[key]} ${term ? termTint(term) : ''}"></i>`;
   return html`<span class="log-key" data-key=${key}>${sample}${text}</span>`;
 }

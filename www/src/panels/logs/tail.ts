@@ -38,12 +38,17 @@ export const startingAt = (columns: Columns, first: number): Columns => ({
 
 /**
  * The last columns of `whole` in which every entry shows its command, or `whole` if leaving out columns does not achieve that.
- * The column `focused` stays.
+ * The column `focused` stays. So does a label, except that a committed configuration gives way to a later command.
  */
 export function tailOf(whole: Columns, focused = Number.POSITIVE_INFINITY): Columns {
   const cells = whole.cells.flat();
   const labelled = labelledCells(whole);
-  if (!cells.some((cell) => cell.kind === 'entry' && cell.entry.kind !== 'noop' && !labelled.has(cell))) return whole;
+  const unlabelled = cells.filter((cell) => cell.kind === 'entry' && cell.entry.kind !== 'noop' && !labelled.has(cell));
+  if (unlabelled.length === 0) return whole;
+  const newest = Math.max(...unlabelled.map(({ last }) => last));
+  for (const cell of labelled)
+    if (cell.kind === 'entry' && cell.entry.kind === 'configuration' && cell.committed && cell.last < newest)
+      labelled.delete(cell);
   const kept = cells.filter((cell) => labelled.has(cell) || isEssential(whole, cell)).map(({ last }) => last);
   const last = Math.max(...cells.map((cell) => (cell.kind === 'empty' ? 0 : cell.last)));
   for (const [lines, fits, fewest] of CHOICES)
