@@ -38,7 +38,22 @@ async function open(lines: string, show = 'ring logs caption', width = 680) {
 test('a joint entry has its name, and no reply covers a badge', async () => {
   const { figure, count } = await open('servers A B C; elect A; change C D E nowait; wait for replication; > Joint.');
   await expect.poll(() => figure.locator('[data-at="1:4:4"]').innerText()).toMatch(/joint|C_old,new/);
-  await expect.poll(count('[data-message]')).toBe(0);
+  await expect.poll(count('[data-message]')).toBeGreaterThan(0);
+  const covered = () =>
+    figure.locator('.ring').evaluate((ring) => {
+      const boxes = (selector: string) =>
+        [...ring.querySelectorAll(selector)].map((one) => one.getBoundingClientRect());
+      return boxes('.pill').filter((badge) =>
+        boxes('[data-message] .shape').some(
+          (reply) =>
+            reply.left < badge.right &&
+            badge.left < reply.right &&
+            reply.top < badge.bottom &&
+            badge.top < reply.bottom,
+        ),
+      );
+    });
+  await expect.poll(covered).toEqual([]);
 });
 
 test.for([
@@ -46,6 +61,7 @@ test.for([
   ['wait for heartbeat', 2],
   ['hold heartbeat from S1 to S2; wait 250ms', 1],
   ['timeout S2 nowait', 2],
+  ['write x = 1 nowait; wait 10ms; wait 20ms', 2],
 ] as const)('after "%s", %i messages are drawn', async ([lines, messages]) => {
   const { count } = await open(`servers 3; elect S1; ${lines}; > Look.`);
   await expect.poll(count('[data-message], .loss')).toBe(messages);

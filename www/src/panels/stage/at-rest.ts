@@ -1,6 +1,6 @@
 // A figure or lesson that is paused at a caption is read like a still picture, so it hides routine messages. This needs no DOM.
 
-import { MESSAGE_KIND } from '../../engine/frame.js';
+import { type Frame, MESSAGE_KIND, ROLE } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import { type Highlight, hasMessage } from '../../model/highlight.js';
 import { type FrameMessage, KIND_NAMES } from '../../model/index.js';
@@ -14,7 +14,7 @@ export type MessageFilter = (message: FrameMessage | Loss) => boolean;
  * run is at a caption or at the story's resting position.
  *
  * Heartbeats, acknowledgements and messages that are lost or on a cut link pass only if they are highlighted, or if the
- * script held, dropped or waited for them.
+ * script held, dropped or waited for them. The acknowledgement of a new entry passes until that entry is committed.
  */
 export function messagesAtRest(run: Run, story: Story | null, highlight: Highlight): MessageFilter | null {
   const frame = run.frame();
@@ -30,7 +30,17 @@ export function messagesAtRest(run: Run, story: Story | null, highlight: Highlig
     const { sentMs, arrivesMs, success } = message;
     if (arrivesMs < 0 || Math.abs((sentMs + arrivesMs) / 2 - (line?.atMs ?? -1)) < 0.01) return true;
     if (frame.cut(from, to)) return false;
-    if (kind === MESSAGE_KIND.appendEntriesReply) return success !== 1;
+    if (kind === MESSAGE_KIND.appendEntriesReply) return success !== 1 || acknowledgesNewEntry(frame, message);
     return kind !== MESSAGE_KIND.appendEntries || entries > 0;
   };
+}
+
+/** In a successful reply, `prevIndex` is the follower's matchIndex. */
+function acknowledgesNewEntry(frame: Frame, { from, to, term, prevIndex }: FrameMessage): boolean {
+  const leader = frame.servers[to - 1];
+  return (
+    leader?.role === ROLE.leader &&
+    leader.term === term &&
+    prevIndex > Math.max(leader.commitIndex, frame.progress(to, from).matchIndex)
+  );
 }
