@@ -53,7 +53,7 @@ test('a link from the Sandbox opens at its moment, with options after it', async
 });
 
 test('an unknown option is named as text with the nearest one, and the figure still runs', async () => {
-  const { page } = await site.visit('embed.html?servers=3&shwo=logs&autoplya&<b>x</b>&home=/elsewhere');
+  const { page } = await site.visit('embed.html?servers=3&shwo=logs&autoplya&fbclid=Ab1#<b>x</b>&home=/elsewhere');
   const figure = await ready(page);
   const lines = (await page.locator('#problems').textContent())?.split('\n');
   expect(lines).toEqual([

@@ -313,3 +313,25 @@ test.each([
   expect(first?.y).toBe(host?.y);
   expect(last?.y).toBeLessThan((host?.y ?? 0) + (host?.height ?? 0));
 });
+
+test('a missing end tag gets a warning, and a poster or a fallback gets none', async () => {
+  const endings = {
+    paragraph: '/>\n<p>The rest.</p>\n',
+    minified: '/><h2>More</h2><p>The rest.</p>',
+    empty: '/>\n',
+    poster: '><img src="icon.svg" alt=""><a href="embed.html">Open</a></raft-playground>',
+    indented: '>\n  <p>One.</p>\n  <p>Two.</p>\n</raft-playground>',
+    followed: '>\n<h2>Title</h2>\n<p>One.</p>\n</raft-playground>\n',
+  };
+  const body = Object.entries(endings).map(
+    ([id, ending]) => `<div>\n<raft-playground id="${id}" hidden show="ring" ${ending}</div>`,
+  );
+  const { page } = await post(body.join(''));
+  const warned: unknown[] = [];
+  page.on('console', (message) => {
+    if (message.type() === 'warning' && message.text().includes('</raft-playground>'))
+      warned.push(message.args()[1]?.evaluate(({ id }) => id));
+  });
+  await page.reload();
+  await expect.poll(() => Promise.all(warned)).toEqual(['paragraph', 'minified']);
+});

@@ -18,7 +18,7 @@ import { showLoadFailure, showUnclosed, UNCLOSED } from './element/load-failure.
 import { showPoster } from './element/poster.js';
 import { preload } from './element/preload.js';
 import { followProse } from './element/prose.js';
-import { isUnclosed } from './element/unclosed.js';
+import { isUnclosed, warnOfMissingEndTag } from './element/unclosed.js';
 import { json } from './engine/arguments.js';
 import { RaftError } from './engine/error.js';
 import type { Cluster } from './engine.js';
@@ -338,6 +338,7 @@ export class RaftPlayground extends Base {
 
   #wait(): void {
     if (!this.#controller.isWaiting) return;
+    warnOfMissingEndTag(this);
     adoptOptions(this);
     if (!isLazy(this) || isUnclosed(this) || !('IntersectionObserver' in globalThis)) return void this.#activate();
     this.#near = new IntersectionObserver(

@@ -26,7 +26,10 @@ const LINK_PARTS = ['words', 'select', 'modified-raft'];
 /** The Sandbox's addresses may end in a layout, which means nothing to a figure. */
 const LAYOUT = /(^|&)(sandbox|lab)(\/\w+)?$/;
 
-/** Reads the options in the query and the hash, which wins. Unknown options are skipped and reported. */
+/**
+ * Reads the options in the query and the hash, which wins. Unknown options are skipped and reported. Other sites add names
+ * such as `fbclid` to the query, so there only a name that resembles an option is reported.
+ */
 export function parseFigure({ search, hash }: { search: string; hash: string }): {
   figure: Figure;
   errors: RaftError[];
@@ -35,7 +38,8 @@ export function parseFigure({ search, hash }: { search: string; hash: string }):
   const link = /^v\d+:/.test(parts[0] ?? '') ? parts.splice(0, 1) : [];
   const figure: Figure = { attributes: {} };
   const errors: RaftError[] = [];
-  for (const [name, value] of [...new URLSearchParams(search), ...new URLSearchParams(parts.join('&'))]) {
+  const query = [...new URLSearchParams(search)].filter(([name]) => nearestOption(name) || LINK_PARTS.includes(name));
+  for (const [name, value] of [...query, ...new URLSearchParams(parts.join('&'))]) {
     if (link.length > 0 && LINK_PARTS.includes(name)) link.push(pair(name, value));
     else if (!OPTIONS.includes(name)) errors.push(unknownOption(name));
     else if (name === 'script' || name === 'source') figure.script = value;
@@ -66,10 +70,14 @@ function pair(name: string, value: string): string {
   return value === '' ? name : String(new URLSearchParams({ [name]: value }));
 }
 
-function unknownOption(name: string): RaftError {
+function nearestOption(name: string): string | undefined {
   // In a short name, two swapped letters are too many edits for `closestName`.
   const letters = (word: string) => [...word].sort().join('');
-  const suggestion = closestName(name, OPTIONS) ?? OPTIONS.find((option) => letters(option) === letters(name));
+  return closestName(name, OPTIONS) ?? OPTIONS.find((option) => letters(option) === letters(name));
+}
+
+function unknownOption(name: string): RaftError {
+  const suggestion = nearestOption(name);
   const hint = suggestion ? `did you mean "${suggestion}"?` : `the options are ${OPTIONS.join(', ')}`;
   const message = `there is no option ${JSON.stringify(name.slice(0, 40))}; ${hint}`;
   return new RaftError('unknownOption', message, { name, suggestion });

@@ -11,3 +11,20 @@ export function isUnclosed(element: Element): boolean {
   const isFromMarkdown = element.querySelector(':scope > p')?.previousSibling?.nodeValue?.endsWith('\n');
   return element.querySelector(isFromMarkdown ? `${AFTER_EMPTY}, ${AFTER_FALLBACK}` : AFTER_EMPTY) !== null;
 }
+
+/** The line break and the spaces with which a text node ends. */
+const indentOf = (node: Node | null | undefined) => node?.nodeValue?.match(/\n[ \t]*$/)?.[0];
+
+/**
+ * HTML ignores the slash of `<raft-playground />`, and leaves no trace of it. Such an element is the last node of its parent,
+ * and has children that no poster has, or a paragraph that is indented like the element itself.
+ */
+export function warnOfMissingEndTag(element: Element): void {
+  if (element.nextSibling) return;
+  const indent = indentOf(element.querySelector(':scope > p')?.previousSibling);
+  if (
+    indent === (indentOf(element.previousSibling) ?? '\n') ||
+    element.querySelector('h1, h2, p ~ p ~ p, raft-playground')
+  )
+    console.warn('The end tag </raft-playground> seems to be missing. "/>" does not close an element.', element);
+}

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { parseFigure } from './figure.js';
+
+test('the names that other sites add to the query are ignored', () => {
+  const search = '?fbclid=Ab1&gclid=1&utm_source=a&utm_medium=b&ref=c&si=d&s=20&from=timeline&_ga=2&theme=dark';
+  expect(parseFigure({ search, hash: '#scenario=figure-8' })).toEqual({
+    figure: { attributes: { theme: 'dark', scenario: 'figure-8' } },
+    errors: [],
+  });
+});
+
+test.each([
+  ['?senario=figure-8', '', 'did you mean "scenario"?'],
+  ['', '#senario=figure-8', 'did you mean "scenario"?'],
+  ['', '#colour=red', 'there is no option "colour"'],
+])('%s%s is reported', (search, hash, message) => {
+  expect(parseFigure({ search, hash }).errors.map((error) => error.message)).toEqual([
+    expect.stringContaining(message),
+  ]);
+});
