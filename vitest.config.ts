@@ -16,6 +16,8 @@ const endToEnd = (name: string, browser: 'chromium' | 'firefox') => ({
     name,
     root: 'www',
     include: ['e2e/**/*.spec.ts'],
+    // For the posters that tests bake.
+    css: { include: [/\.css\?raw$/] },
     // One server and one Chromium for all files. Firefox is started for each file.
     environment: './e2e/environment.ts',
     environmentOptions: { browser },

@@ -138,7 +138,7 @@ test('a run that is put in a post confirms its write, and then tells of the cras
   const figure = post.page.frameLocator('iframe').locator('raft-playground');
   const caption = (hasText: string) => figure.locator('[part="caption"]', { hasText }).waitFor();
   await caption('S2 crashes.');
-  await figure.getByRole('button', { name: 'Start', exact: true }).click();
+  await figure.getByRole('button', { name: 'Step by step', exact: true }).click();
   await caption('S2 <b>leads</b>.');
   for (const [number, text, status] of [
     [2, 'The write x = 1 is confirmed.', 'up'],
@@ -235,7 +235,10 @@ test('typing a title shows it in every output, until the user switches that view
 
   await field.fill('A <b>crash</b>');
   await expect.poll(() => code(page)).toContain('show=title+ring+logs+caption');
-  await page.locator('raft-playground:not(.loading)').getByRole('button', { name: 'Start', exact: true }).waitFor();
+  await page
+    .locator('raft-playground:not(.loading)')
+    .getByRole('button', { name: 'Step by step', exact: true })
+    .waitFor();
   const frame = await copied(page, 'iframe');
   expect(heightIn(frame)).toBe(heightIn(plain) + 26);
   const post = await site.visit(blog.publish(frame));

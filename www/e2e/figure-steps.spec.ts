@@ -38,11 +38,10 @@ const marks = (figure: Locator) => figure.getByRole('button', { name: /^Step \d+
 const styleOf = (part: Locator, name: string) =>
   part.evaluate((node, name) => getComputedStyle(node).getPropertyValue(name), name);
 
-test('Start, Next and Back go through the captions, beside their marks', { tags: 'quick' }, async () => {
+test('Step by step, Next and Back go through the captions, beside their marks', { tags: 'quick' }, async () => {
   const { page, figure, button, caption, problems } = await open('rest="4"');
-  await figure.getByText('5 steps').waitFor();
   await expect.poll(() => marks(figure)).toEqual(['1', '2', '3', '4', '5']);
-  await button('Start').click();
+  await button('Step by step').click();
   for (const text of CAPTIONS.slice(0, -1)) {
     await expect.poll(caption).toBe(text);
     await button('Next').click();
@@ -54,6 +53,24 @@ test('Start, Next and Back go through the captions, beside their marks', { tags:
   await expect.poll(caption).toBe(CAPTIONS[0]);
   await expect.poll(() => faults(page)).toEqual([]);
   expect(problems).toEqual([]);
+});
+
+test.for(['', 'allow'])('at the opening Play is the one filled button, and then Next is: %s', async (allow) => {
+  const { page, figure, button } = await open(`rest="4" ${allow} style="--raft-accent: rgb(1, 2, 3)"`);
+  const filled = () =>
+    figure
+      .getByRole('button', { name: /^\D+$/ })
+      .evaluateAll((all) =>
+        all
+          .filter((one) => getComputedStyle(one).backgroundColor === 'rgb(1, 2, 3)')
+          .map((one) => one.textContent?.trim()),
+      );
+  await expect.poll(filled).toEqual(['Play']);
+  const place = await button('Play').boundingBox();
+  await button('Step by step').click();
+  await page.mouse.move(0, 0);
+  await expect.poll(filled).toEqual(['Next']);
+  await expect.poll(() => button('Play').boundingBox()).toEqual(place);
 });
 
 test('Next plays to its caption while the last one stays, and a second press jumps', async () => {
@@ -74,6 +91,17 @@ test('Next plays to its caption while the last one stays, and a second press jum
   await expect.poll(() => position(figure)).toMatchObject({ step: moments[3]?.step });
 });
 
+async function expectNoOverlap(figure: Locator, width: number): Promise<void> {
+  const edges = await figure.locator('.figure-controls :is(button, a, .stepper > span):visible').evaluateAll((all) =>
+    all.flatMap((node) => {
+      const { left, right } = node.getBoundingClientRect();
+      return [Math.round(left), Math.round(right)];
+    }),
+  );
+  expect(edges).toEqual(edges.toSorted((a, b) => a - b));
+  expect(edges.at(-1)).toBeLessThan(width + 8);
+}
+
 test.for([
   [680, 14, true],
   [680, 40, false],
@@ -84,18 +112,15 @@ test.for([
 ] as const)(
   'at %i px, %i captions have marks: %s; and no control overlaps another',
   async ([width, count, hasMarks]) => {
-    const { figure, button } = await open('start="1"', writes(count), { width });
+    const { figure, button } = await open('rest="2"', writes(count), { width });
+    await button('Step by step').waitFor();
+    await expect.poll(() => figure.getByText(`${count} steps`).isVisible()).toBe(!hasMarks);
+    await expectNoOverlap(figure, width);
+    await button('Step by step').click();
     await button('Next').click();
     await expect.poll(() => figure.getByText(`2 of ${count}`).isVisible()).toBe(!hasMarks);
     await expect.poll(async () => (await marks(figure)).length).toBe(hasMarks ? count : 0);
-    const edges = await figure.locator('.figure-controls :is(button, a, .stepper > span):visible').evaluateAll((all) =>
-      all.flatMap((node) => {
-        const { left, right } = node.getBoundingClientRect();
-        return [Math.round(left), Math.round(right)];
-      }),
-    );
-    expect(edges).toEqual(edges.toSorted((a, b) => a - b));
-    expect(edges.at(-1)).toBeLessThan(width + 8);
+    await expectNoOverlap(figure, width);
   },
 );
 
@@ -194,7 +219,7 @@ test('the title stays in view only with its view, and is text', async () => {
   const height = () => figure.evaluate((node: HTMLElement) => node.offsetHeight);
   const before = await height();
   await expect.poll(() => part.getAttribute('class')).toBe('opening');
-  await button('Start').click();
+  await button('Step by step').click();
   await expect.poll(() => part.getAttribute('class')).toBe('visually-hidden');
   await figure.evaluate((node) => node.setAttribute('show', 'title ring logs caption'));
   await expect.poll(() => part.allTextContents()).toEqual([title]);
@@ -209,4 +234,17 @@ test('Play, Back and Next follow the published colours', async () => {
   await expect.poll(() => styleOf(button('Play'), 'color')).toBe('rgb(1, 2, 3)');
   await expect.poll(() => styleOf(button('Previous caption'), 'background-color')).toBe('rgb(4, 5, 6)');
   await expect.poll(() => styleOf(button('Previous caption'), 'border-top-color')).toBe('rgb(7, 8, 9)');
+});
+
+test('the whole figure passes under a header with z-index: 1', async () => {
+  const { page, figure } = await open('start="2" show="sequence"');
+  const name = figure.getByText('S2', { exact: true }).first();
+  await name.waitFor();
+  await page.addStyleTag({ content: 'h1 { position: fixed; inset: 0; z-index: 1; margin: 0 }' });
+  const topmost = () =>
+    name.evaluate((node) => {
+      const { x, y, width, height } = node.getBoundingClientRect();
+      return document.elementFromPoint(x + width / 2, y + height / 2)?.localName;
+    });
+  await expect.poll(topmost).toBe('h1');
 });

@@ -120,7 +120,7 @@ test('a GIF counts its captions, and its title adds as many lines as it needs', 
 });
 
 test('a poster has the title, and each line of a caption as one text, whatever names it has', async () => {
-  const script = 'title Failover\nservers 3\nelect S1\n> S1 leads S2 and S3.\ncrash S1\n> Then S1 crashes.';
+  const script = 'title Failover\nservers 3\nelect S1\n> S1 leads S2 and S3 to x = 1.\ncrash S1\n> Then S1 crashes.';
   const { page } = await site.visit(
     `embed.html#${new URLSearchParams({ script, show: 'title ring caption', start: '1' })}`,
   );
@@ -128,7 +128,7 @@ test('a poster has the title, and each line of a caption as one text, whatever n
   await figure.locator('[data-mention]').first().waitFor();
   const svg = await figure.evaluate((element: RaftPlayground) => element.poster());
   expect(svg).toContain('>Failover</text>');
-  expect(svg).toContain('>S1 leads S2 and S3.</text>');
+  expect(svg).toContain('>S1 leads S2 and S3 to x = 1.</text>');
   await figure.evaluate((element: RaftPlayground) => element.goTo(2));
   await expect.poll(() => figure.locator('[part="caption"]').textContent()).toBe('Then S1 crashes.');
 });

@@ -77,7 +77,7 @@ test('a run becomes a file that plays offline, and reopens with its captions', {
   expect(html).not.toContain('data-file="engine"');
 
   const file = await open(html);
-  await button(file.figure, 'Start').click();
+  await button(file.figure, 'Step by step').click();
   await caption(file.figure, MARKUP);
   await expect(file.page.title()).resolves.toBe(`A ${MARKUP}`);
   await expect.poll(() => file.figure.locator('.figure-title').textContent()).toBe(`A ${MARKUP}`);

@@ -102,3 +102,15 @@ test('poster() has the heading and the key', async () => {
   const svg = await page.locator('raft-playground').evaluate((node: RaftPlayground) => node.poster());
   for (const text of ['>Logs<', '>known committed up to here<']) expect(svg).toContain(text);
 });
+
+test.each([
+  ['figure', SCRIPT, '[part="caption"]'],
+  ['poster', '', '.raft-caption'],
+])('the caption of a %s keeps each command on one line', async (_, script, selector) => {
+  const text = `S1 stores ${Array.from({ length: 14 }, (_, i) => `x = ${3 ** i}`).join(', ')}.`;
+  const caption = (await open(`start 1\n${LED}\n> ${text}`, 336, script)).locator(selector);
+  await expect.poll(() => caption.textContent()).toBe(text);
+  const lines = () =>
+    caption.getByText(/^x = \d+$/).evaluateAll((all) => all.map((one) => one.getClientRects().length));
+  await expect.poll(lines).toEqual(Array(14).fill(1));
+});

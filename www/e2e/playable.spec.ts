@@ -77,7 +77,9 @@ test.for(['live', 'recorded'])('Reset, goTo, playTo and a link discard the moves
     [() => page.getByText('later').click(), 'S1 is alone.'],
   ];
   for (const [discard, expected] of ways) {
+    await expect.poll(() => button('reset').isDisabled()).toBe(true);
     await button('write').click();
+    await expect.poll(() => button('reset').isDisabled()).toBe(false);
     await expect.poll(caption).toMatch(/^Write x = 2: /);
     await expect.poll(() => figure.evaluate((it: Figure) => it.moments.map(({ number }) => number))).toEqual([1, 2]);
     await discard();

@@ -97,7 +97,7 @@ export class Preview {
       this.#hasOwnHeight = Boolean(element?.hasAttribute('height'));
       this.#fit();
       if (element) exposeAsRaft(element);
-      // A figure that is sent to the moment at which it opens no longer offers Start.
+      // A figure that is sent to the moment at which it opens no longer offers Step by step.
       if (moment !== undefined && moment !== loaded?.opening) await element?.goTo(moment);
       else if (
         moment === undefined &&

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { captionParts } from './caption-parts.js';
+import { captionParts, unbrokenParts } from './caption-parts.js';
 
 const NUMBERED = Array.from({ length: 12 }, (_, i) => `S${i + 1}`);
 
@@ -21,4 +21,15 @@ test.each([
   const parts = captionParts(caption, names);
   expect(parts.map(({ text, server }) => (server ? `[${text}]` : text)).join('')).toBe(marked);
   for (const { text, server } of parts) if (server) expect(names[server - 1]).toBe(text);
+});
+
+test.each([
+  'S1 stores [x = 2], then [balance = 100].',
+  '[3 个]节点写入[x = 2]。',
+  'a_very_long_ke[y = a]_very_long_value',
+  '[a = b][ = c]',
+  'x=2 needs nothing',
+])('what stays on one line: %s', (marked) => {
+  const parts = unbrokenParts(marked.replace(/[[\]]/g, ''));
+  expect(parts.map((part, i) => (i % 2 ? `[${part}]` : part)).join('')).toBe(marked);
 });

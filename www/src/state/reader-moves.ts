@@ -70,6 +70,11 @@ export class ReaderMoves {
     return this.#current?.narration;
   }
 
+  /** Whether there are moves to discard, or the message that the engine did not load. */
+  get canReset(): boolean {
+    return this.queue.value.length > 0 || this.hasFailed.value || this.count > 0;
+  }
+
   get #current(): MovePlayback | undefined {
     return this.#store.playback === this.#playback ? this.#playback : undefined;
   }
