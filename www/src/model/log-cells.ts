@@ -19,8 +19,8 @@ export interface Overwritten {
 export interface LogRow {
   id: number;
   look: Appearance;
-  /** It is a running follower without a vote. */
-  isLearner?: boolean;
+  /** What its badge says in place of its role. A learner is a running follower without a vote. */
+  badge?: 'removed' | 'oldLeader' | 'learner' | undefined;
   /** What the paper's figure calls this server, such as `(a)`. */
   alias?: string | undefined;
   /** Its role in words, where no ring shows it. */

@@ -32,6 +32,19 @@ export function latestRequests(
   return [...clients.values()];
 }
 
+/** Whether the server has reached the term of a leader that was elected after its answer. The evidence of a fault never expires. */
+export function isExpired(run: Run, { operation: { returnedMs }, server, stale }: ClientFact): boolean {
+  if (returnedMs === null || !server || stale) return false;
+  const term = run.frame().servers[server - 1]?.term ?? 0;
+  // A recording keeps the elections that were won, but not every change of term.
+  return (
+    run
+      .lastEvents({ kinds: ['becomeLeader'], limit: WINDOW })
+      .some((win) => win.kind === 'becomeLeader' && win.timeMs > returnedMs && win.data.term <= term) &&
+    run.violations().length === 0
+  );
+}
+
 /** Whether the history or the checker shows that a read returned an outdated value. */
 export const isStaleRead = (
   read: OperationView,

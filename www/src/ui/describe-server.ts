@@ -1,22 +1,27 @@
 // How a server is drawn and named. The page and the pictures, the ring and the logs all use this description.
 
 import type { CoreStrings } from '../i18n/index.js';
-import { appearance, type FrameServer } from '../model/index.js';
-import type { MemberStatus } from '../model/membership.js';
+import { appearance, type Frame, type FrameServer } from '../model/index.js';
+import type { ClusterMembership, MemberStatus } from '../model/membership.js';
 import type { Colour } from './figure/palette.js';
+
+export interface ServerStanding extends MemberStatus {
+  /** It is shown as an old leader; see `isOldLeader`. */
+  isOld?: boolean;
+}
 
 export interface ServerDescription {
   role: string;
   /** What the role leaves out about its membership. */
   notes: string[];
-  /** A voter is filled and a learner dashed, as are a crashed server and a pre-candidate. `thin`: it is not a member. */
-  outline: 'filled' | 'dashed' | 'thin';
+  /** A voter is filled and a learner dashed, as are a crashed server and a pre-candidate. `thin`: it is not a member. `pale`: an old leader. */
+  outline: 'filled' | 'dashed' | 'thin' | 'pale';
   colour: Colour;
 }
 
 export function describeServer(
   server: FrameServer,
-  { member, exit, behind }: MemberStatus,
+  { member, exit, behind, isOld }: ServerStanding,
   t: CoreStrings,
 ): ServerDescription {
   const look = appearance(server);
@@ -29,15 +34,21 @@ export function describeServer(
   ];
   const isDashed = isLearner || look === 'crashed' || look === 'preCandidate';
   return {
-    role: isLearner && isFollower ? words.learner : t.role[look],
+    role: isOld ? words.oldLeader : isLearner && isFollower ? words.learner : t.role[look],
     notes,
-    outline: isOutsider ? 'thin' : isDashed ? 'dashed' : 'filled',
+    outline: isOutsider ? 'thin' : isDashed ? 'dashed' : isOld ? 'pale' : 'filled',
     colour: isOutsider && isFollower ? 'crashed' : look === 'preCandidate' ? 'precandidate' : look,
   };
 }
 
+/** The removed servers, whose intact links are not drawn. One that still leads keeps them. */
+export const unlinkedServers = (frame: Frame, { servers }: ClusterMembership): number[] =>
+  frame.servers
+    .filter((server, i) => servers[i]?.exit === 'removed' && appearance(server) !== 'leader')
+    .map(({ id }) => id);
+
 /** What a row of the logs says about its server in a figure without the ring. An ordinary follower needs no words. */
-export function describeLogRow(server: FrameServer, status: MemberStatus, t: CoreStrings, hasTerm = true): string {
+export function describeLogRow(server: FrameServer, status: ServerStanding, t: CoreStrings, hasTerm = true): string {
   const { role, notes } = describeServer(server, { ...status, behind: 0 }, t);
   const look = appearance(server);
   if (look === 'follower') return [...(status.member === 'learner' ? [role] : []), ...notes].join(' · ');

@@ -4,7 +4,8 @@ import { namesIn } from '../../i18n/named.js';
 import { isInventedCommit } from '../../model/given-logs.js';
 import { appearance, isSpare } from '../../model/index.js';
 import type { Overwritten } from '../../model/log-cells.js';
-import type { ClusterMembership, MemberStatus } from '../../model/membership.js';
+import { type ClusterMembership, type MemberStatus, readMembership } from '../../model/membership.js';
+import { isOldLeader } from '../../model/old-leaders.js';
 import type { Arrow } from '../../panels/diagram/history.js';
 import { findPartitionGroups } from '../../panels/stage/facts.js';
 import { describeServer } from '../../ui/describe-server.js';
@@ -18,6 +19,8 @@ const en = {
   sentences: (all: string[]): string => `${all.join('. ')}.`,
   list: (all: string[]): string => all.join(', '),
   partition: (groups: string): string => `The network is partitioned: ${groups}`,
+  cuts: (links: string): string => `Cut links: ${links}`,
+  noted: (name: string, notes: string): string => `${name} (${notes.toLowerCase()})`,
   diagram: 'Space-time diagram',
   term: (term: number): string => `term ${term}`,
   committed: 'Committed entry',
@@ -31,6 +34,8 @@ const zh: typeof en = {
   sentences: (all) => `${all.join('。')}。`,
   list: (all) => all.join('，'),
   partition: (groups) => `网络分区：${groups}`,
+  cuts: (links) => `断开的链路：${links}`,
+  noted: (name, notes) => `${name}（${notes}）`,
   diagram: '时空图',
   term: (term) => `任期 ${term}`,
   committed: '已提交的条目',
@@ -57,28 +62,46 @@ export function describeRing(
     .filter((server) => !isSpare(server))
     .map((server) => {
       const status = membership.servers[server.id - 1] as MemberStatus;
-      const notes = t.cluster.serverNotes({ ...status, elected: false, commits: false, picked: false });
+      const isOld = isOldLeader(server, frame);
+      const notes = t.cluster.serverNotes({ ...status, isOld, elected: false, commits: false, picked: false });
       const whole = t.serverLabel(server, appearance(server));
       // The label ends with the commitIndex.
       const label = isInventedCommit(story?.given, server.commitIndex) ? whole.replace(/[,，][^,，]*$/, '') : whole;
       const more = details[server.id - 1]?.map(({ text }) => text) ?? [];
       return words.list([label, ...notes, ...describeServer(server, status, t).notes, ...more]);
     });
-  const groups = findPartitionGroups(frame).map((ids) => ids.map((id) => `S${id}`).join(' '));
-  return words.sentences([...servers, ...(groups.length > 1 ? [words.partition(namesIn(groups.join(' | '), t))] : [])]);
+  const groups = findPartitionGroups(frame);
+  const sides = groups.map((ids) => ids.map((id) => `S${id}`).join(' '));
+  const cutOf = (a: number, b: number) => {
+    if (a === b || !frame.cut(a, b) || (a > b && frame.cut(b, a))) return [];
+    return `${t.serverName(a)} ${frame.cut(b, a) ? '–' : '→'} ${t.serverName(b)}`;
+  };
+  const cuts = groups.flatMap((ids) => ids.flatMap((a) => ids.flatMap((b) => cutOf(a, b))));
+  return words.sentences([
+    ...servers,
+    ...(sides.length > 1 ? [words.partition(namesIn(sides.join(' | '), t))] : []),
+    ...(cuts.length > 0 ? [words.cuts(words.list(cuts))] : []),
+  ]);
 }
 
 export function describeLogs({ run, t }: Scene): string {
   const words = WORDS[languageIn(t.tag)];
+  const members = readMembership(run).servers;
   const logs = run
     .frame()
     .servers.filter((server) => !isSpare(server))
-    .map(({ id, lastIndex, lastIncludedIndex }) => {
+    .map((server) => {
+      const { id, lastIndex, lastIncludedIndex } = server;
+      const notes = words.list([
+        ...(isOldLeader(server, run.frame()) ? [t.cluster.oldLeader] : []),
+        ...(members[id - 1]?.exit === 'removed' ? [t.cluster.removed] : []),
+      ]);
+      const name = notes ? words.noted(t.serverName(id), notes) : t.serverName(id);
       const from = Math.max(lastIncludedIndex, lastIndex - MAX_ENTRIES) + 1;
       const terms = run.log(id, from, MAX_ENTRIES).entries.map(({ term }) => term);
       const snapshot = lastIncludedIndex > 0 ? t.logs.snapshotThrough(lastIncludedIndex) : '';
       const entries = `${from > lastIncludedIndex + 1 ? '… ' : ''}${terms.join(' ')}`;
-      return words.log(t.serverName(id), words.list([snapshot, entries].filter(Boolean)));
+      return words.log(name, words.list([snapshot, entries].filter(Boolean)));
     });
   return words.sentences([words.logs, ...logs]);
 }

@@ -36,8 +36,6 @@ export const core = {
   serverLabel: (server: FrameServer, look: Appearance): string =>
     `S${server.id}, ${core.role[look].toLowerCase()}, term ${server.term}, log ${server.lastIndex}, commit ${server.commitIndex}`,
   ringLabelCompact: 'The cluster. Up and down move between servers, messages and links.',
-  ringLabel:
-    'The cluster. Up and down move between servers, messages and links; drag around some servers or between them to cut them off, and from one server to another to change their link.',
 
   // ------------------------------------------------------------ messages and links
   messageLabel: (message: FrameMessage, kind: string): string =>

@@ -18,8 +18,8 @@ export const cluster = {
   },
   allLinks: (quality: string): string => `All links: ${quality}`,
   wall: 'partition',
-  healHint: 'Reconnect all links (H)',
 
+  oldLeader: 'Old leader',
   learner: 'Learner',
   /** Follows another role. */
   learnerNote: 'learner',
@@ -41,7 +41,9 @@ export const cluster = {
     commits: boolean;
     member: Membership | null;
     picked: boolean;
+    isOld?: boolean;
   }): string[] => [
+    ...(notes.isOld ? ['old leader'] : []),
     ...(notes.picked ? ['picked for one side of a partition'] : []),
     ...(notes.member && notes.member !== 'outsider' ? [MEMBERS[notes.member]] : []),
     ...(notes.elected ? ['in the quorum of the last election'] : []),

@@ -35,8 +35,6 @@ export const core: typeof english = {
   serverLabel: (server: FrameServer, look: Appearance): string =>
     `S${server.id}，${core.role[look]}，任期 ${server.term}，日志到 ${server.lastIndex}，已提交到 ${server.commitIndex}`,
   ringLabelCompact: '集群。上下键在节点、消息和链路之间移动。',
-  ringLabel:
-    '集群。用上下方向键在节点、消息和链路之间移动；圈住一些节点或在它们之间划线可将其切开；从一个节点拖到另一个可改变两者的链路。',
 
   // ------------------------------------------------------------ messages and links
   messageLabel: (message: FrameMessage, kind: string): string =>

@@ -18,8 +18,8 @@ export const cluster: typeof english = {
   },
   allLinks: (quality) => `所有链路：${quality}`,
   wall: '网络分区',
-  healHint: '恢复所有链路（H）',
 
+  oldLeader: '旧 Leader',
   learner: 'Learner',
   learnerNote: '无投票权',
   outsider: '非成员',
@@ -33,7 +33,8 @@ export const cluster: typeof english = {
   stateOf: (servers, values) => `${servers ?? '所有节点'}：${values}`,
   writingSnapshot: (percent) => `写快照 ${percent}%`,
   receivingSnapshot: (percent) => `接收快照 ${percent}%`,
-  serverNotes: ({ elected, commits, member, picked }) => [
+  serverNotes: ({ elected, commits, member, picked, isOld }) => [
+    ...(isOld ? ['旧 Leader'] : []),
     ...(picked ? ['已选入分区的一侧'] : []),
     ...(member && member !== 'outsider' ? [MEMBERS[member]] : []),
     ...(elected ? ['属于最近一次选举的多数派'] : []),

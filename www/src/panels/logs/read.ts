@@ -8,6 +8,7 @@ import { type Highlight, reveals, targetsOf } from '../../model/highlight.js';
 import { appearance, type FrameServer, isSpare, type LogEntryView, type LogWindow } from '../../model/index.js';
 import type { LogRow, LogState } from '../../model/log-cells.js';
 import { type MemberStatus, readMembership } from '../../model/membership.js';
+import { isOldLeader } from '../../model/old-leaders.js';
 import { describeLogRow } from '../../ui/describe-server.js';
 import type { Span } from './axis.js';
 import { commitsOf } from './commits.js';
@@ -31,6 +32,8 @@ export interface LogSource {
   /** The first conflicting index, by server. */
   conflicts?: ReadonlyMap<number, number | null>;
   chosen?: number | null;
+  /** True while a lesson asks a question, whose answer "Old leader" could give away. */
+  isAsking?: boolean;
 }
 
 export const leads = ({ role, status }: FrameServer): boolean => role === ROLE.leader && status === STATUS.up;
@@ -51,15 +54,17 @@ export function readLogs(source: LogSource, { first, count }: Span): LogState {
     const { id, commitIndex, lastApplied, durableIndex, lastIndex } = server;
     const log = logs[id - 1] as LogWindow;
     const status = members[id - 1] as MemberStatus;
+    const isOld = !source.isAsking && isOldLeader(server, frame);
+    const isLearner = status.member === 'learner' && appearance(server) === 'follower';
     const entries = log.entries.map(shown);
     const known = leads(reference) && reference.id !== id ? run.frame().progress(reference.id, id) : undefined;
     const described = describeWindow(run, { ...log, entries }, t, showsSerials ? run.details(id).serials : []);
     return {
       id,
       look: appearance(server),
-      isLearner: status.member === 'learner' && appearance(server) === 'follower',
+      badge: status.exit === 'removed' ? 'removed' : isOld ? 'oldLeader' : isLearner ? 'learner' : undefined,
       alias: ALIASES.get(run.experiment.id)?.[id],
-      note: describeLogRow(server, status, t) || undefined,
+      note: describeLogRow(server, { ...status, isOld }, t) || undefined,
       ...(commits.showsIndex(commitIndex) ? { commitIndex, lastApplied } : { commitIndex: -1, lastApplied: 0 }),
       durableIndex,
       lastIndex,

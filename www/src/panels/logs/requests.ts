@@ -1,6 +1,6 @@
 // The requests of highlighted clients, for a lesson that shows the logs without the cluster.
 
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { type Highlight, hasClient, targetsOf } from '../../model/highlight.js';
@@ -8,20 +8,13 @@ import type { ViolationView } from '../../model/index.js';
 import { latestRequests, recentOperations } from '../../model/requests.js';
 import { answerText, MAX_LENGTH, requestText } from '../../ui/request-text.js';
 
-export interface RequestLine {
-  /** The client, the server that it asked, and the request. */
-  request: string;
-  answer: string;
-  state: string;
-}
-
 /** The latest request of each highlighted client, after an earlier one that it has just got the answer to. */
 export function requestLines(
   run: Run,
   highlight: Highlight,
   violations: readonly ViolationView[],
   t: CoreStrings,
-): RequestLine[] {
+): TemplateResult[] {
   const named = targetsOf(highlight, 'client').map(({ name }) => name);
   if (named.length === 0) return [];
   const operations = recentOperations(run);
@@ -34,16 +27,7 @@ export function requestLines(
     .map((fact) => {
       const { operation, server, stale } = fact;
       const request = requestText(operation, t.isLabel(operation.key, operation.value));
-      return {
-        request: t.cluster.clientLabel(operation.client, server, request),
-        answer: answerText(fact, t, MAX_LENGTH),
-        state: stale ? 'stale' : (operation.outcome ?? 'pending'),
-      };
+      const state = stale ? 'stale' : (operation.outcome ?? 'pending');
+      return html`<p class="log-request" data-state=${state}><span>${t.cluster.clientLabel(operation.client, server, request)}</span> <b>${answerText(fact, t, MAX_LENGTH)}</b></p>`;
     });
-}
-
-export function drawRequests(lines: readonly RequestLine[]): TemplateResult | typeof nothing {
-  const line = ({ request, answer, state }: RequestLine) =>
-    html`<p class="log-request" data-state=${state}><span>${request}</span> <b>${answer}</b></p>`;
-  return lines.length > 0 ? html`${lines.map(line)}` : nothing;
 }

@@ -3,9 +3,10 @@
 import { expect, test } from 'vitest';
 import { measure } from '../../ui/figure/text.js';
 import { clientNames } from './client-mark.js';
-import { blend, type Geometry, layOut, layOutInPost, rescaled } from './geometry.js';
+import { blend, type Geometry, layOut, layOutInPost, rescaled, serverPosition } from './geometry.js';
 import { termSpots } from './spots.js';
 import { TableHold, type TableMoment } from './voters/hold.js';
+import { firstWall } from './walls.js';
 
 const planOf = (ids: number[], height: number, below = 0) => ({
   width: 320,
@@ -27,6 +28,23 @@ test('servers make way for a table that would cover them, and the top one stays'
   expect(cramped?.get(1)).toEqual(whole?.get(1));
   expect(whole?.get(3)?.y).toBeGreaterThan(318 - 68);
   expect(cramped?.get(3)?.y).toBeLessThan(318 - 68 - 40);
+});
+
+test('walls separate any two or three sides, and servers change seats only if the sides alternate', () => {
+  const ids = [1, 2, 3, 4, 5];
+  for (let code = 0; code < 3 ** 4; code++) {
+    const sideOf = (id: number) => Math.floor(code / 3 ** (id - 1)) % 3;
+    const groups = [0, 1, 2].map((side) => ids.filter((id) => sideOf(id) === side)).filter(({ length }) => length > 0);
+    const plan = { ...planOf(ids, 250), groups };
+    const [seated, byId] = [layOutInPost(plan), layOut(plan)];
+    if (byId.walls.length > 0) expect(seated.places).toEqual(byId.places);
+    for (const a of ids) {
+      const walled = ids.filter(
+        (b) => firstWall(seated.walls, serverPosition(seated, a), serverPosition(seated, b)) < 1,
+      );
+      expect(walled, groups.join(' | ')).toEqual(ids.filter((b) => sideOf(b) !== sideOf(a)));
+    }
+  }
 });
 
 test('servers glide from where they are, also if the ring is scaled down for a new one', () => {

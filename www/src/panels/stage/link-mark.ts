@@ -10,7 +10,6 @@ import { cross } from './message-mark.js';
 import { IMPORTANCE } from './placement.js';
 import { baseline, MIN_FONT, sizeOf } from './spots.js';
 import { translate } from './svg.js';
-import { firstWall } from './walls.js';
 
 const BARS = 'M-3 -6V6M3 -6V6';
 const ZIGZAG = 'M-8 3L-4 -4L0 3L4 -4L8 3';
@@ -54,12 +53,20 @@ function describeLink(a: number, b: number, state: LinksState, geometry: Geometr
   const isAlike = JSON.stringify(there) === JSON.stringify(back);
   const ways: [WayState, Point, Point][] = [[there, from, to]];
   if (!isAlike) ways.push([back, to, from]);
-  const isWalled = there.cut && back.cut && firstWall(geometry.walls, from, to) < 1;
+  const isWalled =
+    geometry.walls.length > 0 && !geometry.groups.some((group) => group.includes(a) && group.includes(b));
   return { selected, highlighted, from, to, there, back, isAlike, ways, isWalled };
 }
 
-/** The link between two servers: one line, or one for each direction if they differ. */
-export function linkMark(a: number, b: number, state: LinksState, geometry: Geometry, t: CoreStrings) {
+/** The link between two servers: one line, or one for each direction if they differ. See `unlinkedServers` for `unlinked`. */
+export function linkMark(
+  a: number,
+  b: number,
+  state: LinksState,
+  geometry: Geometry,
+  t: CoreStrings,
+  unlinked: readonly number[],
+) {
   const { interactive } = state;
   const { selected, highlighted, from, to, there, back, isAlike, ways, isWalled } = describeLink(a, b, state, geometry);
   const isWhole = isAlike && Object.values(there).every((value) => value === false || value === null);
@@ -69,6 +76,7 @@ export function linkMark(a: number, b: number, state: LinksState, geometry: Geom
     isWhole ? 'whole' : 'special',
     cut,
     isWalled && 'walled',
+    isWhole && (unlinked.includes(a) || unlinked.includes(b)) && 'unused',
     selected && 'selected',
     highlighted && 'highlighted',
   ];

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { serverPosition } from './geometry.js';
 import { layOutRoundRing } from './round-ring.js';
-import { seatBySide, slide } from './seats.js';
+import { seatBySide } from './seats.js';
+import { slide } from './slide.js';
 import { distance } from './walls.js';
 
 const ids = (count: number) => Array.from({ length: count }, (_, i) => i + 1);

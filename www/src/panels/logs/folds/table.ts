@@ -3,7 +3,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import type { Strings } from '../../../i18n/index.js';
 import { type Cell, cellsOf, type LogRow } from '../../../model/log-cells.js';
 import { textPx } from '../columns.js';
-import { type Cursor, cellOf, type Grid, indexesOf, serverHead } from '../grid.js';
+import { type Cursor, cellOf, type Grid, indexesOf, serverHead, withRemoval } from '../grid.js';
 import { type Column, isUnfolded, lastOf, rangeText, totalPx } from './layout.js';
 
 /** A fold has its content for each row, and any other column has the grid of its index. */
@@ -31,27 +31,33 @@ export function foldedTable(
   function snapshot(row: LogRow, covered: readonly Column[]) {
     const count = covered.reduce((sum, column) => sum + column.count, 0);
     const [cell] = count > 0 ? cellsOf(row, state.reference, { first: axis.first, count }) : [];
-    return cell && cellOf({ ...whole, showsTail: false }, row, cell, totalPx(covered) / covered.length, covered.length);
+    return (
+      cell && cellOf({ ...whole, showsTail: false }, row, cell, totalPx(covered) / covered.length, 0, covered.length)
+    );
   }
 
   function drawRow(row: LogRow, i: number) {
     const { lastIndex } = row;
     const covered = columns.filter((column) => lastOf(column) <= row.log.lastIncludedIndex);
     const empty = columns.filter(({ first }) => first > lastIndex);
-    const note = t.logs.endsAt(lastIndex);
-    const hasNote =
-      lastIndex > 0 &&
-      !isUnfolded(columns, lastIndex) &&
-      textPx(note) + 8 <= totalPx(empty) &&
-      !empty.some(({ grid }) => grid?.cells[i]?.[0]?.overwritten);
+    const freePx = empty.some(({ grid }) => grid?.cells[i]?.[0]?.overwritten) ? 0 : totalPx(empty);
+    const end = t.logs.endsAt(lastIndex);
+    const showsEnd = lastIndex > 0 && !isUnfolded(columns, lastIndex) && textPx(end) + 8 <= freePx;
+    const note = withRemoval(whole, row, showsEnd ? end : '', freePx);
     const drawCell = (column: FilledColumn) => {
       const { grid, folds, px } = column;
-      const showsTail = hasNote && column === empty[0];
+      const hasNote = note !== '' && column === empty[0];
       if (grid)
-        return cellOf({ ...grid, stop, current, showsTail }, grid.rows[i] as LogRow, grid.cells[i]?.[0] as Cell, px);
-      return html`<td class="folded" aria-colindex=${placeOf(column.first)} aria-colspan=${column.count} @click=${() => open(lastOf(column))}>${folds?.[i]}${showsTail ? html`<span class="log-note" aria-hidden="true">${note}</span>` : nothing}</td>`;
+        return cellOf(
+          { ...grid, stop, current, showsTail: hasNote && showsEnd },
+          grid.rows[i] as LogRow,
+          grid.cells[i]?.[0] as Cell,
+          px,
+          hasNote ? freePx : 0,
+        );
+      return html`<td class="folded" aria-colindex=${placeOf(column.first)} aria-colspan=${column.count} @click=${() => open(lastOf(column))}>${folds?.[i]}${hasNote ? html`<span class="log-note" aria-hidden="true">${note}</span>` : nothing}</td>`;
     };
-    return html`<tr aria-rowindex=${i + 2} class="${row.id === state.chosen ? 'chosen' : ''}${hasNote ? ' ends-early' : ''}">
+    return html`<tr aria-rowindex=${i + 2} class="${row.id === state.chosen ? 'chosen' : ''}${note ? ' ends-early' : ''}">
       ${serverHead(whole, row)}${snapshot(row, covered)}${repeat(columns.slice(covered.length), ({ first }) => first, drawCell)}
     </tr>`;
   }
