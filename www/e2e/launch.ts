@@ -32,10 +32,16 @@ export interface Launched {
   canShare: boolean;
 }
 
-export function launch(name: BrowserName, chromiumFlags: string[] = []): Promise<Launched> {
+export function launch(
+  name: BrowserName,
+  chromiumFlags: string[] = [],
+  withoutFlags: string[] = [],
+): Promise<Launched> {
   const executablePath = findBrowser(name);
   if (!executablePath) throw new Error(`no ${name}: run \`npm run test:e2e\`, which installs one where it can`);
-  return name === 'firefox' ? launchFirefox(executablePath) : launchChromium(executablePath, chromiumFlags);
+  return name === 'firefox'
+    ? launchFirefox(executablePath)
+    : launchChromium(executablePath, chromiumFlags, withoutFlags);
 }
 
 /**
@@ -50,10 +56,11 @@ async function openContext(browser: Browser, options: BrowserContextOptions): Pr
   return context;
 }
 
-async function launchChromium(executablePath: string, flags: string[]): Promise<Launched> {
+async function launchChromium(executablePath: string, flags: string[], ignoreDefaultArgs: string[]): Promise<Launched> {
   const browser = await chromium.launch({
     executablePath,
     downloadsPath,
+    ignoreDefaultArgs,
     args: [...CHROMIUM_FLAGS, ...flags],
     timeout: TEST_MS,
   });

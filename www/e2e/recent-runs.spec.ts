@@ -7,6 +7,7 @@ import { faultsIn } from './axe.js';
 import { openPanel, position, ready } from './element.js';
 import { useSite, watch } from './harness.js';
 import { changeStored, keeps } from './kept.js';
+import { overPlainHttp } from './plain-http.js';
 import { followBarLink } from './site-bar.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
@@ -60,6 +61,11 @@ async function act(value = 'v'): Promise<string> {
   return (await hash()) as string;
 }
 
+const advance = (ms: number) =>
+  element.evaluate((node: Element, ms) => {
+    node.cluster?.advance(ms);
+    node.refresh();
+  }, ms);
 const hash = () => page.evaluate(() => document.querySelector('raft-playground')?.cluster?.traceHash());
 const menu = () => page.getByRole('combobox', { name: 'Cluster or experiment' });
 const dialog = () => page.getByRole('dialog', { name: 'Recent runs' });
@@ -307,27 +313,166 @@ test("opening an open tab's run copies it, and neither overwrites the other", as
   await expect.poll(hash).toBe(mine);
 });
 
-test('a duplicated tab, and a tab that returns from another page, keep records of their own', async () => {
-  await start();
+async function startOverPlainHttp(path = THREE, pages = {}): Promise<string> {
+  const plain = await overPlainHttp({ reducedMotion: 'reduce' }, pages);
+  context = plain.context;
+  await context.addInitScript(() =>
+    addEventListener('pageshow', ({ persisted }) => persisted && sessionStorage.setItem(location.pathname, 'restored')),
+  );
+  await openTab(plain.url + path);
+  await expect(page.evaluate(() => 'locks' in navigator)).resolves.toBe(false);
+  return plain.url;
+}
+
+/** Goes back to a page that is in the back/forward cache. */
+async function restore(steps: number, path: string): Promise<void> {
+  await page.evaluate((steps) => history.go(-steps), steps);
+  await expect.poll(() => page.evaluate((path) => sessionStorage.getItem(path), path)).toBe('restored');
+}
+
+async function actInDuplicates(): Promise<void> {
   await act();
-  await keeps(page);
   await expect(listed()).resolves.toHaveLength(1);
-  const first = page;
+  await page.reload();
+  await ready(page);
+  const first = { page, element };
   [page] = await Promise.all([context.waitForEvent('page'), page.evaluate(() => void window.open(location.href))]);
   element = await ready(page);
   await act('copy');
-  await expect(listed()).resolves.toEqual(['3 servers · 2 actions', '3 servers · 1 action']);
+  const copy = { page, hash: await act('copy again') };
+  await followBarLink(page, 'Challenges');
+  await page.waitForURL(/challenges/);
+  ({ page, element } = first);
+  const mine = await act('original');
+  await page.reload();
+  await expect.poll(hash).toBe(mine);
+  page = copy.page;
+  await followBarLink(page, 'Sandbox');
+  await expect.poll(hash).toBe(copy.hash);
+  await expect.poll(async () => (await listed()).sort()).toEqual(['3 servers · 2 actions', '3 servers · 3 actions']);
+}
 
-  await first.goto(`${site.url}raft-playground.js`);
+test('a duplicated tab keeps a run and a session of its own', () => start().then(actInDuplicates));
+
+test('a duplicated tab keeps a run and a session of its own without locks', { tags: 'chromium' }, () =>
+  startOverPlainHttp().then(actInDuplicates),
+);
+
+test('a page that Back restores gives way to the newer run', { tags: ['quick', 'chromium'] }, async () => {
+  await startOverPlainHttp();
+  await keeps(page);
+  await act();
+  await followBarLink(page, 'Challenges');
+  await page.waitForURL(/challenges/);
+  await followBarLink(page, 'Sandbox');
+  element = await ready(page);
+  await act('second');
+  const newest = await act('third');
+  await restore(1, '/challenges.html');
+  await restore(1, '/');
+  await expect.poll(hash).toBe(newest);
+  await expect(listed()).resolves.toEqual(['3 servers · 3 actions']);
+});
+
+test("another site's stale page is not reloaded, and does not save", { tags: ['quick', 'chromium'] }, async () => {
+  const html = `<script type="module" src="raft-playground.js"></script><raft-playground controls keep servers="3"></raft-playground>`;
+  const url = await startOverPlainHttp('post.html', { 'post.html': html });
+  await keeps(page);
+  const old = await act();
+  await page.goto(`${url}challenges.html`);
+  await page.goto(`${url}post.html`);
+  await expect.poll(hash).toBe(old);
+  const newest = await act('later');
+  await restore(2, '/post.html');
+  await expect(hash()).resolves.toBe(old);
+  await page.evaluate(() => location.reload());
+  await expect.poll(hash).toBe(newest);
+});
+
+test('acting and leaving at once keeps the action, and returning adds no row', async () => {
+  await start();
+  await keeps(page);
+  for (const row of ['3 servers · 1 action', '3 servers · 2 actions']) {
+    await element.evaluate((node: Element) => {
+      node.cluster?.client('a').put('x', 'last');
+      location.assign('challenges.html');
+    });
+    await page.waitForURL(/challenges/);
+    const left = page;
+    await openTab();
+    await expect.poll(listed).toEqual([row]);
+    page = left;
+    await go('#resume');
+    await page.reload();
+    await ready(page);
+    await expect(listed()).resolves.toEqual([row]);
+  }
+});
+
+test("leaving stores a listed run's new position", async () => {
+  await start();
+  await act();
+  await expect(listed()).resolves.toHaveLength(1);
+  await advance(300);
+  const later = await hash();
+  await reopen();
   await pick(/1 action/);
-  await act('taken');
-  await act('over');
-  await expect(listed()).resolves.toContain('3 servers · 3 actions');
-  page = first;
+  await expect.poll(hash).toBe(later);
+});
+
+test('a row of an open list opens its run after another tab has continued it', async () => {
+  await start();
+  await act();
+  await expect(listed()).resolves.toHaveLength(1);
+  const first = { page, element };
+  await openTab();
+  const second = page;
+  await menu().selectOption({ label: 'Recent runs…' });
+  await rows().waitFor();
+  ({ page, element } = first);
+  const newest = await act('later');
+  await expect(listed()).resolves.toEqual(['3 servers · 2 actions']);
+  page = second;
+  await rows().click();
+  await expect.poll(hash).toBe(newest);
+});
+
+test('after Clear list in another tab, only a new action lists a run again', async () => {
+  await start();
+  await act();
+  await expect(listed()).resolves.toHaveLength(1);
+  const first = { page, element };
+  await openTab();
+  await menu().selectOption({ label: 'Recent runs…' });
+  await dialog().getByRole('button', { name: 'Clear list' }).click();
+  await dialog().getByRole('button', { name: 'Delete all' }).click();
+  await dialog().getByText('There are none yet').waitFor();
+  ({ page, element } = first);
+  await advance(300);
   await go('#resume');
+  await expect(listed()).resolves.toEqual([]);
+  await act();
+  await expect(listed()).resolves.toEqual(['3 servers · 2 actions']);
+});
+
+test('after Edit this run, Undo takes back the last action of the post, though the run has gone on', async () => {
+  const status = () => element.evaluate((node: Element) => node.cluster?.inspect(1).status);
+  await start();
+  await advance(400);
+  await element.getByRole('button', { name: 'Write', exact: true }).click();
+  await element.locator('.inspector [data-act="crash"]').click();
+  await expect.poll(status).not.toBe('up');
+  await openPanel(element, 'share');
+  await element.getByRole('link', { name: 'Put this run in a post' }).click();
+  const edit = await page.getByRole('link', { name: 'Edit this run' }).getAttribute('href');
+  await go('#resume');
+  await element.getByRole('button', { name: 'Write', exact: true }).click();
+  await reopen(String(edit));
   await expect
-    .poll(async () => (await listed()).sort())
-    .toEqual([1, 2, 3].map((n) => expect.stringContaining(`${n} action`)));
+    .poll(() => page.evaluate("document.querySelector('#playground').debugTarget.store().state.undo.notes().done"))
+    .toHaveLength(2);
+  await element.getByRole('button', { name: 'Undo' }).click();
+  await expect.poll(status).toBe('up');
 });
 
 test("the Author tab's draft returns with its run", async () => {
@@ -437,19 +582,25 @@ const FAILURES = {
   },
 };
 
-test.each(Object.entries(FAILURES))('if storage is %s, the page works and says so once', async (_, failure) => {
+const warning = () => element.getByRole('alert').filter({ hasText: 'Your work is not being kept' });
+
+test.each(Object.entries(FAILURES))('if storage is %s, a warning stays until it is dismissed', async (_, failure) => {
+  const writeAndSave = async () => {
+    await element.getByRole('button', { name: 'Write', exact: true }).click();
+    // Opening the list writes the run first, and shows its result after that has failed.
+    await menu().selectOption({ label: 'Recent runs…' });
+    await dialog()
+      .getByText(/There are none yet|are not available/)
+      .waitFor();
+    await dialog().getByRole('button', { name: 'Close' }).click();
+  };
   await start(THREE, failure);
-  const notice = () => element.locator('.notice').textContent();
   await act();
-  await expect.poll(notice).toContain('Your work is not being kept');
-  await element.locator('.inspector [data-act="crash"]').click();
-  await expect.poll(notice).toBe('');
-  // Opening the list writes the run first, and shows its result after that has failed.
-  await menu().selectOption({ label: 'Recent runs…' });
-  await dialog()
-    .getByText(/There are none yet|are not available/)
-    .waitFor();
-  await expect(notice()).resolves.toBe('');
+  await warning().waitFor();
+  await writeAndSave();
+  await warning().getByRole('button').click();
+  await writeAndSave();
+  await expect.poll(() => warning().count()).toBe(0);
   expect(problems).toEqual([]);
 });
 
@@ -477,8 +628,9 @@ test('in a new tab, storing starts when storage answers late', async () => {
     Object.assign(globalThis, { answer });
   });
   const mine = await act();
-  await element.getByRole('status').filter({ hasText: 'Your work is not being kept' }).waitFor();
+  await warning().waitFor();
   await page.evaluate('answer()');
+  await warning().waitFor({ state: 'detached' });
   await keeps(page);
   await page.reload();
   await expect.poll(hash).toBe(mine);

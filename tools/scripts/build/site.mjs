@@ -71,11 +71,19 @@ export async function addToSite(work) {
  *
  * @param {{
  *   port: number, base?: string, host?: string, headers?: Record<string, string>, pages?: Record<string, string>,
- *   middleware?: import('vite').Connect.NextHandleFunction,
+ *   middleware?: import('vite').Connect.NextHandleFunction, allowedHosts?: string[],
  * }} options
  * @returns {Promise<{ url: string, close(): Promise<void> }>}
  */
-export async function serveSite({ port, base = '/', host = '127.0.0.1', headers = {}, pages = {}, middleware }) {
+export async function serveSite({
+  port,
+  base = '/',
+  host = '127.0.0.1',
+  headers = {},
+  pages = {},
+  middleware,
+  allowedHosts,
+}) {
   const { preview } = await import('vite');
   const server = await preview({
     root: join(root, 'www'),
@@ -94,7 +102,7 @@ export async function serveSite({ port, base = '/', host = '127.0.0.1', headers 
         },
       },
     ],
-    preview: { port, host, strictPort: port !== 0, headers, open: false },
+    preview: { port, host, strictPort: port !== 0, headers, allowedHosts, open: false },
   });
   // Clients close what they no longer need. If the server did, a request that is just on its way would be lost: browsers
   // send it again, the clients of Node and of Playwright do not.

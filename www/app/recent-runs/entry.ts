@@ -4,28 +4,34 @@ import { ID_PATTERN, randomId } from '../../src/util/random-id.js';
 export interface Entry {
   /** Copies of the run have the same id. */
   id: string;
-  /** The record that this tab writes for the run. A run has none until the user acts in it. */
+  /** The key for the run's present work. A run has none until the user acts in it. */
   key?: string | undefined;
-  /** A record of the same run that no open tab writes. It is deleted when this one is written. */
-  replaces?: string | undefined;
+  /** The keys of its earlier work. Writing the record deletes them. */
+  replaces?: string[];
+  /** In a session: the record has been written. If it is missing all the same, it has been deleted on purpose. */
+  isSaved?: boolean;
   /** The Author tab's draft and text as JSON, as they were last edited in this run. */
   draft?: string | undefined;
 }
 
 /** Reads a stored entry, and leaves out what is damaged. */
 export function readEntry(stored: unknown): Entry {
-  const text = (name: keyof Entry): string | undefined => {
-    const value: unknown = Object(stored)[name];
-    return typeof value === 'string' ? value : undefined;
-  };
-  const id = text('id') ?? '';
+  const { id, key, replaces, isSaved, draft }: Record<string, unknown> = Object(stored);
   return {
-    id: ID_PATTERN.test(id) ? id : randomId(),
-    key: text('key'),
-    replaces: text('replaces'),
-    draft: text('draft'),
+    id: isText(id) && ID_PATTERN.test(id) ? id : randomId(),
+    key: isText(key) ? key : undefined,
+    // 0.1.10 stored a single key.
+    replaces: [replaces].flat().filter(isText),
+    isSaved: isSaved === true,
+    draft: isText(draft) ? draft : undefined,
   };
 }
+
+const isText = (value: unknown): value is string => typeof value === 'string';
+
+/** All keys of a run begin with its first one, so an outdated key still finds the run. */
+export const firstKey = (key: string): string => String(key).replace(/#.*/, '');
+export const nextKey = (key?: string): string => (key ? `${firstKey(key)}#${randomId()}` : randomId());
 
 /** The value of `Entry.draft`. */
 export function draftOf({ draft, text }: { draft?: unknown; text?: unknown }): string | undefined {

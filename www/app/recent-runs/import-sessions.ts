@@ -1,21 +1,12 @@
 // Releases up to 0.1.9 stored runs only in the session of a tab. This copies them into the list.
 
-import type { RecordedAction } from '../../src/engine/transcript.js';
-import type { Scenario } from '../../src/model/index.js';
 import type { StoredRun, StoredSession } from '../../src/state/session/session.js';
 import { readSessions } from '../../src/state/session/session-store.js';
 import { randomId } from '../../src/util/random-id.js';
 import { draftOf, type Entry } from './entry.js';
+import { readRecording } from './recording.js';
 import type { RunDatabase, RunRecord } from './run-database.js';
 import { countActions, titleAndSize } from './summary.js';
-
-/** No tab has this id, so any tab can take an imported run over. */
-const NO_TAB = '';
-
-interface Recording {
-  scenario: Scenario;
-  branches: { actions: RecordedAction[] }[];
-}
 
 /** Imports the sessions of all tabs of the page at `paths`, unless that has been done. */
 export async function importSessionsOnce(database: RunDatabase, paths: readonly string[]): Promise<void> {
@@ -39,14 +30,13 @@ export async function recordsOf(session: StoredSession): Promise<RunRecord[]> {
 
 async function recordOf(run: StoredRun, index: number, session: StoredSession): Promise<RunRecord | null> {
   if (run.recent !== undefined || !run.recording) return null;
-  const json = typeof run.recording === 'string' ? run.recording : await run.recording.text();
-  const { scenario, branches } = JSON.parse(json) as Recording;
+  const { scenario, branches } = await readRecording(run.recording);
   const later = session.runs.length - 1 - index;
   const draft = later === 0 ? draftOf(session.author ?? {}) : undefined;
   const actions = branches.reduce((sum, branch) => sum + countActions(branch.actions), 0);
   if (actions === 0 && branches.length === 1 && !run.marks?.length && !draft) return null;
   const key = `${session.key} ${session.at} ${index}`;
   const facts = { ...titleAndSize(scenario), actions, hasDraft: draft !== undefined };
-  run.recent = { id: randomId(), replaces: key, draft } satisfies Entry;
-  return { summary: { ...facts, key, tab: NO_TAB, at: session.at - later }, run };
+  run.recent = { id: randomId(), key, isSaved: true, draft } satisfies Entry;
+  return { key, summary: { ...facts, at: session.at - later }, run };
 }

@@ -2,6 +2,7 @@ import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
 import { Connection, withTimeout } from '../../src/state/session/connection.js';
 import type { StoredRun } from '../../src/state/session/session.js';
 import { MAX_AGE_MS, replaceBlobs } from '../../src/state/session/session-store.js';
+import { firstKey } from './entry.js';
 import type { Summary } from './summary.js';
 
 const DATABASE = 'raft-playground-runs';
@@ -20,10 +21,12 @@ const STORES = ['summaries', 'runs', 'imports'] as const;
 type Stores<Mode extends IDBTransactionMode> = IDBPTransaction<Schema, typeof STORES, Mode>;
 
 export interface RunRecord {
-  summary: Summary;
+  key: string;
+  /** Without it, only the position is new. That lists no run again which has been deleted meanwhile. */
+  summary?: Omit<Summary, 'key'> | undefined;
   run: StoredRun;
-  /** The key of a record that this one continues. The same transaction deletes it. */
-  replaces?: string | undefined;
+  /** The keys of the records that this one continues. The same transaction deletes them. */
+  replaces?: string[] | undefined;
 }
 
 /** Stores the recent runs of all tabs in IndexedDB. Reading rejects if storage is blocked or silent. */
@@ -34,15 +37,15 @@ export class RunDatabase {
       db.createObjectStore('runs');
       db.createObjectStore('imports');
     },
-    onOpen: () => this.#flush(),
+    onOpen: () => void this.#flush().catch(() => {}),
   });
   readonly #opening = this.#connection.open();
   /** The latest version of each record that has not been written yet. */
   readonly #unwritten = new Map<string, RunRecord>();
-  /** The keys that this page has written. Only a new key can make the list too long. */
-  readonly #written = new Set<string>();
+  readonly #onAllWritten: () => void;
 
-  constructor() {
+  constructor(onAllWritten: () => void) {
+    this.#onAllWritten = onAllWritten;
     // Each request reports the failure.
     this.#opening.catch(() => {});
   }
@@ -52,9 +55,15 @@ export class RunDatabase {
    * record is tried again with the next one, or when storage answers.
    */
   async put(record: RunRecord): Promise<void> {
-    this.#unwritten.set(record.summary.key, record);
+    for (const key of record.replaces ?? []) this.#unwritten.delete(key);
+    this.#unwritten.set(record.key, record);
     if (!this.#connection.db) await this.#db();
-    await withTimeout(Promise.all([...this.#unwritten.values()].map((one) => this.#write(one))));
+    await withTimeout(this.#flush());
+  }
+
+  /** Whether work has been put under this key that is not stored yet. */
+  isUnwritten(key: string): boolean {
+    return this.#unwritten.get(key)?.summary !== undefined;
   }
 
   /** The newest comes first. */
@@ -66,12 +75,14 @@ export class RunDatabase {
       .slice(0, MAX_RUNS);
   }
 
-  /** Resolves to `undefined` if the record is gone. */
-  async get(key: string): Promise<{ summary: Summary; run: StoredRun | undefined } | undefined> {
-    const [summary, run] = await this.#request('readonly', (stores) =>
-      Promise.all([stores.objectStore('summaries').get(key), stores.objectStore('runs').get(key)]),
-    );
-    return summary && { summary, run };
+  /** The summary with this key, or else that of the record which has replaced it. */
+  async find(key: string): Promise<Summary | undefined> {
+    const all = await this.list();
+    return all.find((one) => one.key === key) ?? all.find((one) => firstKey(one.key) === firstKey(key));
+  }
+
+  get(key: string): Promise<StoredRun | undefined> {
+    return this.#request('readonly', (stores) => stores.objectStore('runs').get(key));
   }
 
   async clear(): Promise<void> {
@@ -84,7 +95,7 @@ export class RunDatabase {
   /** Deletes what `list` leaves out. */
   async dropOld(): Promise<void> {
     // The keys are read first, so that a record which another tab adds meanwhile is not among them.
-    const keys = await this.#request('readonly', (stores) => stores.objectStore('summaries').getAllKeys());
+    const keys = await this.#request('readonly', (stores) => stores.objectStore('runs').getAllKeys());
     const kept = new Set((await this.list()).map(({ key }) => key));
     const old = keys.filter((key) => !kept.has(key));
     if (old.length > 0)
@@ -116,30 +127,28 @@ export class RunDatabase {
     return withTimeout(transact(await this.#db(), mode, requests));
   }
 
-  #flush(): void {
-    for (const record of this.#unwritten.values()) this.#write(record).catch(() => {});
+  #flush(): Promise<unknown> {
+    return Promise.all([...this.#unwritten.values()].map((record) => this.#write(record)));
   }
 
   async #write(record: RunRecord): Promise<void> {
-    const { key } = record.summary;
     await this.#commit(record).catch(() => replaceBlobs(record.run).then(() => this.#commit(record)));
-    if (this.#unwritten.get(key) === record) this.#unwritten.delete(key);
-    if (this.#written.has(key)) return;
-    this.#written.add(key);
-    this.dropOld().catch(() => {});
+    if (this.#unwritten.get(record.key) === record) this.#unwritten.delete(record.key);
+    if (this.#unwritten.size === 0) this.#onAllWritten();
+    if (record.replaces?.length === 0) this.dropOld().catch(() => {});
   }
 
   async #commit(record: RunRecord): Promise<void> {
-    const { summary, run, replaces } = record;
+    const { key, summary, run, replaces = [] } = record;
     const { db } = this.#connection;
     if (!db) throw new Error('the database is not open');
     // It has been written, cleared or superseded meanwhile.
-    if (this.#unwritten.get(summary.key) !== record) return;
+    if (this.#unwritten.get(key) !== record) return;
     await transact(db, 'readwrite', (stores) =>
       Promise.all([
-        stores.objectStore('runs').put(run, summary.key),
-        stores.objectStore('summaries').put(summary),
-        replaces && remove(stores, replaces),
+        stores.objectStore('runs').put(run, key),
+        summary && stores.objectStore('summaries').put({ ...summary, key }),
+        ...replaces.map((old) => remove(stores, old)),
       ]),
     );
   }

@@ -2,17 +2,19 @@ import { signal } from '@preact/signals-core';
 import type { Run } from '../../src/engine/run.js';
 import type { Cluster } from '../../src/engine.js';
 import type { Language } from '../../src/i18n/index.js';
-import type { Offer, RecentRuns } from '../../src/state/session/recent-runs.js';
+import { displayOf } from '../../src/model/display.js';
+import type { Banner, Offer, RecentRuns } from '../../src/state/session/recent-runs.js';
 import { SaveScheduler } from '../../src/state/session/save-scheduler.js';
 import type { StoredSession } from '../../src/state/session/session.js';
-import { claimTabId, isTabOpen } from '../../src/state/session/tab-claim.js';
 import type { Source } from '../../src/state/source.js';
 import type { Store } from '../../src/state/store.js';
 import type { StackedRun } from '../../src/state/ui-state.js';
+import { UndoStack } from '../../src/state/undo-stack.js';
 import { randomId } from '../../src/util/random-id.js';
-import { draftOf, type Entry, readEntry } from './entry.js';
+import { draftOf, type Entry, nextKey, readEntry } from './entry.js';
 import { importSessionsOnce, recordsOf } from './import-sessions.js';
-import { RunDatabase } from './run-database.js';
+import { sharedUndo } from './recording.js';
+import { RunDatabase, type RunRecord } from './run-database.js';
 import { STRINGS } from './strings.js';
 import { describeRun, factsOf, type Summary } from './summary.js';
 
@@ -38,38 +40,32 @@ interface Tracked {
   entry: Entry;
   /** The user's work in the run, when that was last looked at. */
   work?: string | undefined;
-  /** The record lacks some of that work. */
+  /** Some of that work has not been handed to the database. */
   isDirty: boolean;
+  /** Where the run was when it was opened or last stored. */
+  position?: string | undefined;
 }
 
 /**
  * Keeps a record of each run in which the user acts, and opens such records.
  *
- * A tab writes only to keys that it has made itself. So opening a record gives the run a new key, and deletes the old
- * record only if no other open tab writes to it.
+ * A key stands for one state of the user's work. New work takes a fresh key, and deletes the record that it continues.
+ * So no page overwrites the work of another, and none has to read or to hold a lock before it writes.
  */
 export class SandboxRuns implements RecentRuns {
   readonly paths = pathsOfPage();
   readonly #store: Store;
   readonly #page: Page;
-  readonly #database = new RunDatabase();
+  readonly #database = new RunDatabase(() => (this.#saving.value = 'works'));
   readonly #scheduler = new SaveScheduler((isLeaving) => this.#save(isLeaving));
   readonly #tracked = new WeakMap<Run, Tracked>();
   readonly #offered = signal<Summary | null>(null);
-  /** It stays this one where `sessionStorage` is blocked. */
-  #tab = randomId();
-  readonly #claimingTab = claimTabId().then(
-    ({ own }) => {
-      this.#tab = own;
-    },
-    () => {},
-  );
+  readonly #saving = signal<'works' | 'fails' | 'dismissed'>('works');
   #hasStarted = false;
   /** The page's first run is new, is still shown, and has not been acted in. */
   #mayOffer = false;
   /** The author's draft when it was last looked at. */
   #draft: { draft: unknown; text: unknown } = { draft: null, text: null };
-  #hasWarned = false;
 
   constructor(store: Store, page: Page) {
     this.#store = store;
@@ -93,11 +89,15 @@ export class SandboxRuns implements RecentRuns {
     };
   }
 
+  get warning(): Banner | null {
+    if (this.#saving.value !== 'fails') return null;
+    return { text: STRINGS[this.#page.language()].notKept, dismiss: () => (this.#saving.value = 'dismissed') };
+  }
+
   /** The key of the record of the run that is shown. */
   get shownKey(): string | undefined {
     const { run } = this.#store;
-    const entry = run ? this.#track(run).entry : undefined;
-    return entry?.key ?? entry?.replaces;
+    return run ? this.#track(run).entry.key : undefined;
   }
 
   async list(): Promise<Summary[]> {
@@ -123,11 +123,7 @@ export class SandboxRuns implements RecentRuns {
   async clear(): Promise<void> {
     this.#withdrawOffer();
     this.#noticeWork();
-    for (const { run } of this.#openRuns()) {
-      const tracked = this.#track(run);
-      tracked.entry = { ...tracked.entry, key: undefined, replaces: undefined };
-      tracked.isDirty = false;
-    }
+    for (const { run } of this.#openRuns()) this.#track(run).isDirty = false;
     this.#store.loader.scheduleSave();
     await this.#database.clear();
   }
@@ -139,28 +135,28 @@ export class SandboxRuns implements RecentRuns {
   entryOf(run: Run): Entry {
     // The session may be written before the record, and must already have its key.
     this.#noticeWork();
-    return this.#track(run).entry;
+    const tracked = this.#track(run);
+    return { ...tracked.entry, isSaved: this.#isSaved(tracked) };
   }
 
   recall(run: Run, stored: unknown): void {
     const entry = readEntry(stored);
-    this.#tracked.set(run, { entry, isDirty: entry.key !== undefined });
+    this.#tracked.set(run, { entry, isDirty: !entry.isSaved });
   }
 
   async onSessionRead(session: StoredSession): Promise<void> {
-    await this.#claimingTab;
-    // A duplicated tab has copies of the original's runs.
-    if (!session.key.startsWith(`${this.#tab} `) && Array.isArray(session.runs))
-      for (const run of session.runs.filter((one) => one?.recent))
-        run.recent = { ...readEntry(run.recent), key: undefined, replaces: undefined };
-    for (const record of await recordsOf(session)) this.#database.put(record).catch(() => this.#warn());
+    for (const record of await recordsOf(session)) this.#put(record);
   }
 
   onRunOpened(run: Run): void {
     const isNew = !this.#tracked.has(run);
     const id = this.#page.takeRunId();
     const tracked = this.#track(run);
-    if (id && isNew) tracked.entry = { id };
+    if (id && isNew) {
+      tracked.entry = { id };
+      this.#restoreUndo(run as Cluster, id).catch(() => {});
+    }
+    tracked.position ??= positionIn(run);
     tracked.work ??= this.#workIn(run);
     this.#withdrawOffer();
     if (this.#hasStarted) return;
@@ -208,31 +204,35 @@ export class SandboxRuns implements RecentRuns {
   }
 
   #findOpen(key: string): StackedRun | undefined {
-    return this.#openRuns().find(({ run }) => {
-      const { entry } = this.#track(run);
-      return (entry.key ?? entry.replaces) === key;
-    });
+    return this.#openRuns().find(({ run }) => this.#track(run).entry.key === key);
   }
 
-  async #load(key: string): Promise<StackedRun> {
-    const record = await this.#database.get(key).catch((error: unknown) => {
-      // The browser has lost the file of a large record.
-      throw new OpenError(
-        error instanceof DOMException && error.name === 'NotReadableError' ? 'damaged' : 'unavailable',
-      );
-    });
-    if (!record) throw new OpenError('gone');
-    const { summary, run } = record;
-    const isCopy = summary.tab !== this.#tab && (await isTabOpen(summary.tab));
-    const entry = {
-      ...readEntry(run?.recent),
-      key: isCopy ? undefined : randomId(),
-      replaces: isCopy ? undefined : key,
-    };
-    const opened =
-      run?.recording && (await this.#store.workbench.stack.sessions?.openStored({ ...run, recent: entry }));
+  async #load(listedKey: string): Promise<StackedRun> {
+    const summary = await this.#database.find(listedKey).catch(failToRead);
+    if (!summary) throw new OpenError('gone');
+    const { key } = summary;
+    const open = this.#findOpen(key);
+    if (open) return open;
+    const run = await this.#database.get(key).catch(failToRead);
+    if (!run?.recording) throw new OpenError('damaged');
+    const recent = { ...readEntry(run.recent), key, replaces: [], isSaved: true };
+    const opened = await this.#store.workbench.stack.sessions?.openStored({ ...run, recent });
     if (!opened) throw new OpenError('damaged');
+    this.#put({ key, summary: { ...summary, at: Date.now() }, run });
     return opened;
+  }
+
+  /** A link from the Embed page has a run's actions, but only its records have its undo stack. */
+  async #restoreUndo(run: Cluster, id: string): Promise<void> {
+    const linked = run.pack();
+    const stacks = (await this.#database.list()).map(async ({ key }) => {
+      const stored = await this.#database.get(key);
+      return stored && readEntry(stored.recent).id === id ? sharedUndo(stored, linked) : [];
+    });
+    const found = await Promise.all(stacks.map((stack) => stack.catch(() => [])));
+    const [longest = []] = found.sort((a, b) => b.length - a.length);
+    const { done, undone } = this.#store.state.undo.notes();
+    if (run === this.#store.run) this.#store.set({ undo: new UndoStack({ done: [...longest, ...done], undone }) });
   }
 
   /** Everything that the user can change in a run, apart from its position. `undefined` if it has no working engine. */
@@ -264,37 +264,40 @@ export class SandboxRuns implements RecentRuns {
   }
 
   #markDirty(tracked: Tracked): void {
-    tracked.entry = { ...tracked.entry, key: tracked.entry.key ?? randomId() };
+    const { key, replaces = [] } = tracked.entry;
+    const earlier = this.#isSaved(tracked) ? [] : replaces;
+    tracked.entry = { ...tracked.entry, key: nextKey(key), replaces: key ? [...earlier, key] : replaces };
     tracked.isDirty = true;
     this.#withdrawOffer();
   }
 
-  /** Playback alone changes no record until the user leaves the run. */
+  #isSaved({ isDirty, entry }: Tracked): boolean {
+    return !isDirty && !this.#database.isUnwritten(entry.key ?? '');
+  }
+
+  /** A new position alone is stored only when the user leaves the run. That is also when a failed write is repeated. */
   #save(isLeaving: boolean): void {
     this.#noticeWork();
     for (const stacked of this.#openRuns()) {
       const tracked = this.#track(stacked.run);
-      const isShown = stacked.run === this.#store.run;
-      if (tracked.isDirty || (isLeaving && isShown)) this.#write(stacked, tracked, isShown);
+      const { key, replaces, draft } = tracked.entry;
+      if (!key || !(tracked.isDirty || isLeaving) || this.#workIn(stacked.run) === undefined) continue;
+      const isSaved = this.#isSaved(tracked);
+      const position = positionIn(stacked.run);
+      if (isSaved && position === (tracked.position ?? position)) continue;
+      Object.assign(tracked, { isDirty: false, position });
+      // The session tells the user about a run that is too long to store.
+      const run = this.#store.workbench.stack.sessions?.toStored(stacked);
+      const at = Date.now() - (stacked.run === this.#store.run ? 0 : 1);
+      const summary = { ...factsOf(stacked.run as Cluster), hasDraft: draft !== undefined, at };
+      if (run) this.#put(isSaved ? { key, run } : { key, run, summary, replaces });
     }
   }
 
-  #write(stacked: StackedRun, tracked: Tracked, isShown: boolean): void {
-    const { key, replaces, draft } = tracked.entry;
-    if (!key || this.#workIn(stacked.run) === undefined) return;
-    tracked.isDirty = false;
-    // The session tells the user about a run that is too long to store.
-    const run = this.#store.workbench.stack.sessions?.toStored(stacked);
-    if (!run) return;
-    const at = Date.now() - (isShown ? 0 : 1);
-    const summary = { ...factsOf(stacked.run as Cluster), hasDraft: draft !== undefined, key, tab: this.#tab, at };
-    this.#database.put({ summary, run, replaces }).catch(() => this.#warn());
-  }
-
-  #warn(): void {
-    if (this.#hasWarned) return;
-    this.#hasWarned = true;
-    this.#store.say(STRINGS[this.#page.language()].notKept, true);
+  #put(record: RunRecord): void {
+    this.#database.put(record).catch(() => {
+      if (this.#saving.value === 'works') this.#saving.value = 'fails';
+    });
   }
 
   async #offerNewest(): Promise<void> {
@@ -322,6 +325,16 @@ class OpenError extends Error {
     super(failure);
     this.failure = failure;
   }
+}
+
+/** `NotReadableError` means that the browser has lost the file of a large record. */
+function failToRead(error: unknown): never {
+  throw new OpenError(error instanceof DOMException && error.name === 'NotReadableError' ? 'damaged' : 'unavailable');
+}
+
+function positionIn(run: Run): string {
+  const { branch, step, timeMs } = run.frame().header;
+  return JSON.stringify([branch, step, timeMs, displayOf(run)]);
 }
 
 /** A host serves the page both as its folder and as `index.html`. */

@@ -10,7 +10,7 @@ const en = {
   offer: (run: string): string => `Last run: ${run}`,
   resume: 'Continue',
   empty: 'There are none yet. A run appears here once you act in it.',
-  limits: (runs: number, days: number): string => `This browser keeps your last ${runs} runs for ${days} days.`,
+  limits: (runs: number, days: number): string => `This browser keeps your last ${runs} runs for up to ${days} days.`,
   clear: 'Clear list',
   confirmClear: 'Delete all recent runs? Runs that are open stay open.',
   deleteAll: 'Delete all',
@@ -20,7 +20,7 @@ const en = {
     'Your work is not being kept: browser storage is full, blocked or not responding. To keep it, use Share to save a link or a file.',
   unavailable: 'Browser storage is blocked or not responding, so recent runs are not available.',
   damaged: 'This run is damaged and cannot be opened. Your other runs are not affected.',
-  gone: 'This run is not in the list any more. Another tab has opened or deleted it.',
+  gone: 'This run is not in the list any more. Another tab has deleted it.',
   notLoaded: 'A part of this page could not be loaded. Check your connection, and reload the page.',
 };
 
@@ -34,7 +34,7 @@ const zh: typeof en = {
   offer: (run) => `上次的运行：${run}`,
   resume: '继续',
   empty: '暂无记录。操作过的运行会列在这里。',
-  limits: (runs, days) => `本浏览器保留最近 ${runs} 次运行，为期 ${days} 天。`,
+  limits: (runs, days) => `本浏览器保留最近 ${runs} 次运行，最长 ${days} 天。`,
   clear: '清空列表',
   confirmClear: '删除全部记录？已打开的运行不受影响。',
   deleteAll: '全部删除',
@@ -43,7 +43,7 @@ const zh: typeof en = {
   notKept: '浏览器存储已满、被禁用或没有响应，你的操作不会被保存。如需保留，请在“分享”中保存链接或文件。',
   unavailable: '浏览器存储被禁用或没有响应，无法读取最近的运行。',
   damaged: '这条记录已损坏，无法打开。其他运行不受影响。',
-  gone: '这次运行已不在列表中：另一个标签页打开或删除了它。',
+  gone: '这次运行已不在列表中：另一个标签页删除了它。',
   notLoaded: '页面的一部分未能加载。请检查网络后刷新页面。',
 };
 

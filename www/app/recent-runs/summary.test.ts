@@ -18,7 +18,6 @@ test.each([
 test('a row names a scenario by its title, and a cluster by its size', () => {
   const summary: Summary = {
     key: 'k',
-    tab: 't',
     at: Date.now(),
     title: null,
     servers: 3,

@@ -22,9 +22,7 @@ export interface RunFacts {
 
 export interface Summary extends RunFacts {
   key: string;
-  /** The id of the tab that writes the record. No other tab does. */
-  tab: string;
-  /** When the run was last shown. */
+  /** When the run was last changed or opened. */
   at: number;
 }
 

@@ -13,6 +13,7 @@ const CONTROL = '\uE009';
 export interface WebKit {
   open(url: string): Promise<void>;
   reload(): Promise<void>;
+  back(): Promise<void>;
   /** Waits for a visible match, also inside shadow roots, and calls `read` on it in the page. */
   read<Node extends HTMLElement, T>(selector: string, read: (node: Node) => T): Promise<T>;
   /** Clicks the first visible match with the mouse. `name` is its label or its text. */
@@ -49,6 +50,7 @@ export function useWebKit(): WebKit {
   return {
     open: (url) => post('url', { url }),
     reload: () => post('refresh'),
+    back: () => post('back'),
     read: async (selector, read) => evaluate(read, await waitFor(() => find(selector))),
     async click(selector, name) {
       // The driver's own click command refuses SVG elements.

@@ -63,6 +63,26 @@ describe('in WebKit', { tags: 'nightly' }, () => {
     await expect.poll(stateHash).toBe(hash);
   });
 
+  test('a Sandbox that Back restores gives way to the newer run', async () => {
+    const actions = () => browser.read('#playground', (node: RaftPlayground) => node.cluster?.actions(0).length);
+    await open('#servers=3&seed=4');
+    await browser.click('button', 'Write');
+    await expect.poll(actions).toBe(1);
+    await browser.click('.site-bar a', 'Docs');
+    await expect.poll(() => browser.read('body', () => location.pathname)).toContain('docs');
+    await browser.click('.site-bar a', 'Sandbox');
+    await expect.poll(actions).toBe(1);
+    await browser.click('button', 'Write');
+    await browser.click('button', 'Write');
+    await expect.poll(actions).toBe(3);
+    await browser.back();
+    await browser.back();
+    await expect.poll(actions).toBe(3);
+    await browser.open('about:blank');
+    await open('#sandbox');
+    await expect.poll(() => text('.offer')).toContain('3 servers · 3 actions');
+  });
+
   test('at the width of a phone, the Lab and the menu do not scroll sideways', async () => {
     await open('phone.html');
     const overflows = ({ contentDocument: page }: HTMLIFrameElement) => {

@@ -4,12 +4,16 @@ import type { Run } from '../../engine/run.js';
 import type { Source } from '../source.js';
 import type { StoredSession } from './session.js';
 
-/** A line that offers to continue an earlier run. */
-export interface Offer {
+/** A line that stays until the user dismisses it, or until it does not apply. */
+export interface Banner {
   text: string;
+  dismiss(): void;
+}
+
+/** A line that offers to continue an earlier run. */
+export interface Offer extends Banner {
   label: string;
   accept(): void;
-  dismiss(): void;
 }
 
 export interface RecentRuns {
@@ -19,6 +23,8 @@ export interface RecentRuns {
   readonly paths: readonly string[];
   /** Reading it subscribes to it, as with a signal. */
   readonly offer: Offer | null;
+  /** Says that saving fails. Reading it subscribes to it too. */
+  readonly warning: Banner | null;
   /** The id of a run. Undo, branches and a reload keep it. */
   idOf(run: Run): string;
   /** What the session stores with a run. */

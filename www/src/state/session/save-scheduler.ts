@@ -48,10 +48,10 @@ export class SaveScheduler {
 
   /** A phone may discard a hidden page without any other event. */
   readonly #onVisibility = (): void => {
-    if (this.#isDirty || document.hidden) this.#run(true);
+    if (document.hidden) this.#run(true);
   };
 
-  /** Panels scroll and zoom without telling the store, so leaving the page always writes. */
+  /** Panels scroll and zoom without telling the store, so leaving the page always calls `save`. */
   readonly #onLeave = (): void => this.#run(true);
 
   #run(isLeaving: boolean): void {

@@ -100,7 +100,7 @@ export class SessionLoader {
   #openStorage(name: string): void {
     if (this.#openingStorage) return;
     const opening = import('./session-store.js')
-      .then(({ SessionStore }) => SessionStore.open(name, () => this.#sessionToStore(), this.#recent?.paths))
+      .then(({ SessionStore }) => SessionStore.open(name, () => this.#sessionToStore(), this.#recent))
       .catch(() => null);
     this.#openingStorage = opening;
     void opening.then((storage) => {

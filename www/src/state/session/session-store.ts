@@ -1,8 +1,9 @@
 import type { DBSchema, IDBPObjectStore } from 'idb';
 import { Connection, StorageTimeoutError, withTimeout } from './connection.js';
+import type { RecentRuns } from './recent-runs.js';
 import { SaveScheduler } from './save-scheduler.js';
 import type { Session, StoredRun, StoredSession } from './session.js';
-import { claimTabId } from './tab-claim.js';
+import { claimTabId, watchStale } from './tab-claim.js';
 
 /** Elements of earlier releases on the same origin open version 1 of this database, so it must stay at that version. */
 const DATABASE = 'raft-playground';
@@ -28,6 +29,7 @@ interface Schema extends DBSchema {
 export class SessionStore {
   readonly #connection = connect(() => this.scheduleSave());
   readonly #scheduler = new SaveScheduler(() => this.#write());
+  readonly #disposal = new AbortController();
   /** A session may be stored that has not been read. It is neither overwritten nor deleted. */
   #hasUnread = false;
   readonly #key: string;
@@ -44,21 +46,24 @@ export class SessionStore {
   }
 
   /**
-   * `name` tells the playgrounds of a page apart, and `read` returns the session to store. `paths` are those of the page,
-   * and the session is written under the first. Resolves to `null` if storage is unavailable. If it does not answer in
-   * time, a new tab begins to store when it does. In any other tab, nothing is written and `take` rejects.
+   * `name` tells the playgrounds of a page apart, and `read` returns the session to store. Resolves to `null` if
+   * storage is unavailable. If it does not answer in time, a new tab begins to store when it does. In any other tab,
+   * nothing is written and `take` rejects.
    */
-  static async open(
-    name: string,
-    read: () => Session | null,
-    paths: readonly string[] = [location.pathname],
-  ): Promise<SessionStore | null> {
+  static async open(name: string, read: () => Session | null, site?: RecentRuns | null): Promise<SessionStore | null> {
+    const paths = site?.paths ?? [location.pathname];
     try {
       const { own, cameFrom, isNew } = await claimTabId();
       const keys = [own, cameFrom].flatMap((tab) => paths.map((path) => `${tab} ${path} ${name}`));
       const storage = new SessionStore(keys, read);
       storage.#hasUnread = !isNew;
       try {
+        watchStale(`${paths[0]} ${name}`, storage.#disposal.signal, () => {
+          storage.dispose();
+          site?.dispose();
+          // The site shows the newer session. Another site's page is not ours to reload.
+          if (site) location.reload();
+        });
         await withTimeout(storage.#connection.open());
       } catch (error) {
         const isSilent = error instanceof StorageTimeoutError;
@@ -99,6 +104,7 @@ export class SessionStore {
   }
 
   dispose(): void {
+    this.#disposal.abort();
     this.#scheduler.dispose();
     this.#connection.close();
   }

@@ -5,6 +5,7 @@ import { readTab, writeTab } from './tab.js';
 
 /** After a reload, the previous page may still hold the tab's lock for this long. */
 const HANDOVER_MS = 400;
+const IN_USE_KEY = 'raft-playground-tab-in-use';
 
 interface TabIds {
   own: string;
@@ -31,14 +32,6 @@ export function claimTabId(): Promise<TabIds> {
   return tabIds;
 }
 
-/** Whether an open page has claimed this tab id. A browser without locks cannot tell, so there every tab counts as open. */
-export async function isTabOpen(id: string): Promise<boolean> {
-  const locks = await navigator.locks?.query().catch(() => undefined);
-  return locks?.held?.some(({ name }) => name === lockName(id)) ?? true;
-}
-
-const lockName = (id: string): string => `raft-playground ${id}`;
-
 /** A busy page may see the time limit pass before it hears that the lock is free, so it asks once more. */
 async function takeOver(id: string): Promise<boolean> {
   return (await lockTabId(id, { signal: AbortSignal.timeout(HANDOVER_MS) })) || lockTabId(id, { ifAvailable: true });
@@ -46,13 +39,32 @@ async function takeOver(id: string): Promise<boolean> {
 
 /** Takes a lock on a tab id for the life of the page. Resolves to `false` if another page holds it. */
 function lockTabId(id: string, options: LockOptions): Promise<boolean> {
-  if (!navigator.locks) return Promise.resolve(true);
+  if (!navigator.locks) return Promise.resolve(markInUse(id));
   return new Promise((resolve) => {
     navigator.locks
-      .request(lockName(id), options, (lock) => {
+      .request(`raft-playground ${id}`, options, (lock) => {
         resolve(lock !== null);
         return lock && new Promise<never>(() => {});
       })
       .catch(() => resolve(false));
   });
+}
+
+/** Plain http has no locks. A page removes this mark when it is left, so only a duplicate of an open page inherits it. */
+function markInUse(id: string): boolean {
+  if (sessionStorage.getItem(IN_USE_KEY) === id) return false;
+  const mark = () => sessionStorage.setItem(IN_USE_KEY, id);
+  mark();
+  addEventListener('pageshow', mark);
+  addEventListener('pagehide', () => sessionStorage.removeItem(IN_USE_KEY));
+  return true;
+}
+
+/** Calls `onStale` if Back or Forward restores this page after another page of the tab has opened the same session. */
+export function watchStale(session: string, signal: AbortSignal, onStale: () => void): void {
+  const key = `raft-playground-page ${session}`;
+  const page = String(performance.timeOrigin);
+  sessionStorage.setItem(key, page);
+  const check = ({ persisted }: PageTransitionEvent) => persisted && sessionStorage.getItem(key) !== page && onStale();
+  addEventListener('pageshow', check, { signal });
 }
