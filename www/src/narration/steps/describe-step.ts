@@ -10,11 +10,11 @@ import { directedMoves } from '../../moves/staging/recorded.js';
 import { languageIn } from '../../util/language.js';
 import { describeDirected } from '../moves/staging/describe.js';
 import { describePrompt, describeSetting } from './actions.js';
-import { describeElection, describeNewTerm } from './elections.js';
+import { describeElection, describeNewTerm, describeTie } from './elections.js';
 import { describeFault } from './faults.js';
 import { describeMembership, describeMembershipStage } from './membership.js';
 import { joinSentences, type Phrase, say } from './phrases.js';
-import { describeRequest } from './reads.js';
+import { describeFailure, describeRequest } from './reads.js';
 import { describeAcknowledgement, describeReplication } from './replication.js';
 import { describeIgnored, describeRoutine } from './routine.js';
 import { describeSnapshot, describeSnapshotStages } from './snapshots.js';
@@ -102,7 +102,10 @@ function describeServer(step: Step): Phrase | undefined {
   if (!isOfOneServer(step)) return undefined;
   for (const describe of SUBJECTS) {
     const sentence = describe(step);
-    if (sentence) return sentence;
+    if (!sentence) continue;
+    return describe === describeRequest
+      ? sentence
+      : joinSentences(sentence, describeFailure(step) ?? describeTie(step));
   }
   return undefined;
 }

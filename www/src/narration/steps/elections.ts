@@ -3,6 +3,7 @@
 import type { VoteDenial } from '../../catalog/types.js';
 import { hasBit } from '../../model/configurations.js';
 import { isSpare } from '../../model/index.js';
+import { isCandidate } from '../../model/reach/connectivity.js';
 import { isUpToDate } from '../phrases/logs.js';
 import { type VoteRefusal, whyRefused } from '../phrases/votes.js';
 import { messageNoun, NOTHING, type Phrase, say } from './phrases.js';
@@ -98,6 +99,26 @@ function whyDenied(step: Step, reason: VoteDenial): Phrase {
     `${whyRefused.en({ ...refusal, votedFor: whom.en })} in this term`,
     `本任期${whyRefused.zh({ ...refusal, votedFor: whom.zh })}`,
   );
+}
+
+/** Follows a vote or a refusal, once every voter in reach has voted and no candidate has enough. */
+export function describeTie(step: Step): Phrase | undefined {
+  const vote = step.find('voteDenied') ?? step.find('voteGranted');
+  if (!vote || vote.preVote) return undefined;
+  const reach = step.readReach();
+  const voted = reach.voters.filter(({ term, votedFor }) => term === vote.term && votedFor > 0);
+  const candidates = voted.filter(({ id, votedFor }) => id === votedFor);
+  if (candidates.length < 2 || !candidates.some(isCandidate) || !reach.isMajority(voted)) return undefined;
+  // A server in a later term does not tell how it voted in this one.
+  const isUnknown = reach.voters.some(({ term }) => term > vote.term);
+  const isOpen = candidates
+    .flatMap((one) => reach.reachedBy(one))
+    .some((one) => reach.voters.includes(one) && !voted.includes(one));
+  const tallies = candidates.map(({ id }) => reach.tally(voted.filter(({ votedFor }) => votedFor === id)));
+  const isWon = tallies.some(({ have, need }) => have >= need) || reach.leaders.some(({ term }) => term === vote.term);
+  if (isUnknown || isOpen || isWon) return undefined;
+  const votes = tallies.map(({ have }) => have);
+  return say(`The vote is split ${votes.join('–')}.`, `票数为 ${votes.join(':')}，无人过半。`);
 }
 
 function retreat(step: Step): Phrase | undefined {

@@ -10,6 +10,12 @@ export const describeRequest = (step: Step): Phrase | undefined =>
   startedRead(step) ??
   step.quote('readWaiting', 'redirected', 'resent', 'asked', 'called');
 
+/** For a request that fails as a side effect of something else, such as a truncation. */
+export function describeFailure(step: Step): Phrase | undefined {
+  const [answer] = step.all('returned');
+  return answer && answer.client !== null && answer.outcome !== 'ok' ? step.quote('returned') : undefined;
+}
+
 function confirmedRead(step: Step): Phrase | undefined {
   const { me, from, message } = step;
   if (!step.find('readsConfirmed') || !message || !step.isOn('readIndex')) return undefined;
