@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { faultsIn } from './axe.js';
-import { clickControl, openPanel, position, ready, shownPanel } from './element.js';
+import { openPanel, openRequestForm, position, ready, shownPanel } from './element.js';
 import { useSite } from './harness.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
@@ -53,7 +53,7 @@ const advance = (ms: number) =>
   }, ms);
 
 async function ask(client: string, operation: string, fields: Record<string, string> = {}): Promise<string> {
-  if (!(await element.locator('.write').isVisible())) await clickControl(element, '[data-sheet="request"]');
+  if (!(await element.locator('.write').isVisible())) await openRequestForm(element);
   await element.locator('[name="client"]').fill(client);
   await element.locator('[name="client"]').blur();
   await element.locator('[name="operation"]').selectOption(operation);

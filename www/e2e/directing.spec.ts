@@ -105,7 +105,8 @@ test('a playing run plays on after a move from Inspect, which contains no Auto t
   await press(element.locator('[data-server="4"]'));
   await press(element.locator('[data-do="moreTools"]'));
   await press(element.locator('[data-do="traffic"]'));
-  await press(button('Make leader'));
+  await press(button('Server menu'));
+  await press(item('Make leader'));
   await expect.poll(sentence).toContain('S2 handed over to S4, which won term 2.');
   const types = await element.evaluate(
     ({ cluster }: RaftPlayground) =>

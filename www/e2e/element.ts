@@ -86,6 +86,14 @@ export async function clickControl(element: Locator, selector: string): Promise<
   await control.click();
 }
 
+/** Opens the request form: by the value beside Write where there is one, and otherwise from More. */
+export async function openRequestForm(element: Locator): Promise<void> {
+  await element.locator('[data-do="write"]').waitFor();
+  const option = element.getByRole('button', { name: /^(Edit the request|编辑请求)/ });
+  if (await option.isVisible()) await option.click();
+  else await clickControl(element, '[data-sheet="request"]');
+}
+
 /** Whether its top and bottom edges are on the screen, and uncovered. */
 export const isInView = (part: Locator): Promise<boolean> =>
   part.evaluate((node) => {

@@ -174,9 +174,10 @@ test('the inspector separates disk from memory, and shows every field of an RPC'
   const leader = (await roles()).indexOf(3) + 1;
   const fields = (selector: string) => element.locator(`.inspector ${selector} > div`).allTextContents();
   await select(leader);
-  await element.locator('.inspector [data-act="propose"]').waitFor();
+  await element.getByRole('heading', { name: `Server ${leader} · Leader` }).waitFor();
   await element.evaluate((node: Node, server) => node.cluster?.act({ type: 'setDiskLatency', server, ms: 50 }), leader);
-  await element.locator('.inspector [data-act="propose"]').click();
+  await element.getByRole('button', { name: 'Server menu' }).click();
+  for (const name of ['More', 'Append an entry']) await element.getByRole('menuitem', { name }).click();
   await expect
     .poll(() => fields('[data-kept="memory"]'))
     .toContainEqual(expect.stringMatching(/index 2, term \d not on disk/));

@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { beforeEach, expect, test } from 'vitest';
 import { TEST_MS } from '../src/testing/time-limits.js';
-import { clickControl, openPanel, position, ready } from './element.js';
+import { openPanel, openRequestForm, position, ready } from './element.js';
 import { useSite } from './harness.js';
 import { fromPlaybackMenu, openPlaybackMenu } from './transport.js';
 
@@ -185,7 +185,7 @@ test('a line dragged across the ring partitions the cluster, and Heal reconnects
 });
 
 test('a client write becomes a committed entry on every row of the logs', async () => {
-  await clickControl(element, '[data-sheet="request"]');
+  await openRequestForm(element);
   await element.locator('input[name="key"]').fill('colour');
   await element.locator('input[name="value"]').fill('blue');
   await element.locator('[data-act="write"]').click();

@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { beforeEach, expect, test } from 'vitest';
-import { clickControl, position, ready, tabTo } from './element.js';
+import { openRequestForm, position, ready, tabTo } from './element.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
@@ -149,7 +149,7 @@ test('in an article, shortcuts work only while the focus is inside', async () =>
 
 test('typing into a field is typing, not commanding', async () => {
   const before = await position(element);
-  await clickControl(element, '[data-sheet="request"]');
+  await openRequestForm(element);
   await element.locator('input[name="key"]').focus();
   await page.keyboard.type('chf');
   await expect.poll(async () => (await position(element)).hash).toBe(before.hash);
@@ -247,7 +247,7 @@ const COMPOSITIONS = [
 ];
 
 test.for(COMPOSITIONS)('the Escape that ends a composition in $browser leaves a form open', async ({ mark }) => {
-  await clickControl(element, '[data-sheet="request"]');
+  await openRequestForm(element);
   const field = element.locator('.write input[name="value"]');
   await field.focus();
   await expect(pressKey(page, { key: 'Escape', ...mark })).resolves.toBe(false);

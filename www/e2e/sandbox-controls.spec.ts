@@ -36,12 +36,42 @@ test('Next change tells an election in three presses, and says when nothing chan
     await button('Next change').click();
     await expect.poll(text('.step-line')).toContain(sentence);
   }
-  await fromPlaybackMenu(element, 'Previous change');
+  await button('Previous change').click();
   await expect.poll(text('.step-line')).toContain('votes for');
   await stepsAfter('j', 5);
-  await expect.poll(text('.notice')).toMatch(/^Nothing changed in \d+ ms/);
+  await expect.poll(text('.notice')).toBe('No change is due in the next 3 s.');
+  const settled = await position(element);
+  await button('Step').press('ArrowLeft');
+  await expect.poll(text('.notice')).toBe('');
+  await stepsAfter('j', 3);
+  await expect.poll(text('.notice')).toContain('No change is due');
+  await expect.poll(() => position(element)).toEqual(settled);
   await page.keyboard.press('?');
   await element.getByText('Next or previous change').waitFor();
+});
+
+test('presses of Next change during a look-ahead are all carried out', async () => {
+  await open();
+  // The leader's slow clock leads to an election, which only a look-ahead finds.
+  await element.evaluate(({ cluster }: HTMLElementTagNameMap['raft-playground']) => {
+    cluster?.advance(500);
+    cluster?.act({ type: 'setClockRate', server: 2, permille: 10 });
+  });
+  const { step: start } = await position(element);
+  await button('Next change').evaluate((node: HTMLElement) => {
+    for (let i = 0; i < 3; i++) node.click();
+  });
+  await expect.poll(async () => (await position(element)).step).toBeGreaterThan(start);
+  const steps = await stepsAfter('Shift+J', 3);
+  expect(steps.map((step) => step > start)).toEqual([true, true, false]);
+});
+
+test('in a narrow window, Previous change is in the playback menu', async () => {
+  await open(CLUSTER, 390, 664);
+  await button('Next change').click();
+  await button('Previous change').waitFor({ state: 'hidden' });
+  await fromPlaybackMenu(element, 'Previous change');
+  await expect.poll(async () => (await position(element)).step).toBe(0);
 });
 
 test('both directions stop at each caption and at a violation', async () => {

@@ -1,7 +1,7 @@
 // Where the forms, menus and notices of the site's Sandbox open, and how they close.
 
 import { expect, test } from 'vitest';
-import { isInView, position } from './element.js';
+import { isInView, openRequestForm, position } from './element.js';
 import { useSite } from './harness.js';
 import { boxOf, openSandbox, overlap, type SandboxPage } from './sandbox-page.js';
 import { fromPlaybackMenu } from './transport.js';
@@ -9,8 +9,8 @@ import { fromPlaybackMenu } from './transport.js';
 const site = useSite();
 
 async function openForm({ element, button }: SandboxPage, name: string): Promise<DOMRect> {
-  await button('More').click();
-  await button(name).click();
+  if (name === 'Client request') await openRequestForm(element);
+  else for (const label of ['More', name]) await button(label).click();
   return boxOf(element.getByRole('region', { name }));
 }
 
@@ -40,6 +40,7 @@ test.each([
   for (const gap of [form.top - top.top, form.left - side.left, form.right - side.right, form.bottom - side.bottom])
     expect(Math.abs(gap)).toBeLessThanOrEqual(1);
   await element.getByRole('tablist').waitFor({ state: 'hidden' });
+  await sandbox.act((cluster) => void cluster.crash(2));
   await button('Why is nothing happening?').click();
   await expect.poll(() => isInView(element.getByRole('tablist'))).toBe(true);
 });
@@ -81,10 +82,23 @@ test('Escape closes the legend wherever the focus is, after a menu above it', as
   await legend.waitFor({ state: 'hidden' });
 });
 
-test('after Make leader in Inspect, the heading has the focus', async () => {
-  const { page, element, button } = await openSandbox(site);
-  await button('Make leader').press('Enter');
-  await element.getByRole('heading', { name: 'Server 1 · Leader' }).and(page.locator(':focus')).waitFor();
+test.each([1366, 390])("at %i px, Inspect opens the server's menu, and gets the focus back", async (width) => {
+  const { page, element, button } = await openSandbox(site, width);
+  const item = (name: string) => element.getByRole('menuitem', { name, exact: true });
+  await expect
+    .poll(() => element.locator('.inspector button').allInnerTexts())
+    .toEqual(['Crash', 'Why?', 'Server menu']);
+  await button('Server menu').click();
+  await item('Time out').waitFor();
+  await item('Make leader').click();
+  await element.getByRole('heading', { name: 'Server 1 · Leader' }).waitFor();
+  await button('Server menu').and(page.locator(':focus')).press('Enter');
+  await item('Crash').and(page.locator(':focus')).waitFor();
+  await item('Send heartbeat').waitFor();
+  await item('More').click();
+  await item('Pause server').click();
+  await button('Server menu').click();
+  await item('Resume').waitFor();
 });
 
 test('acting on a new run closes its notice, and the playback menu still leads back', async () => {

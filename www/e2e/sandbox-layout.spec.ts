@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { RaftPlayground } from '../src/raft-playground.js';
-import { isInView, position, ready } from './element.js';
+import { isInView, openRequestForm, position, ready } from './element.js';
 import { useSite, type VisitOptions } from './harness.js';
 import { openPlaybackMenu, openSpeedSlider } from './transport.js';
 
@@ -27,8 +27,8 @@ async function open(width = 1366, height = 660, path = CLUSTER, options: VisitOp
 }
 
 async function openSheet(name: string) {
-  await button('More').click();
-  await button(name).click();
+  if (name === 'Client request') await openRequestForm(element);
+  else for (const label of ['More', name]) await button(label).click();
 }
 
 const boxOf = (part: Locator) => part.evaluate((node) => node.getBoundingClientRect().toJSON() as DOMRect);

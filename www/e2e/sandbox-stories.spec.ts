@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { RaftPlayground } from '../src/raft-playground.js';
-import { ready } from './element.js';
+import { position, ready } from './element.js';
 import { useSite } from './harness.js';
 
 const site = useSite();
@@ -29,8 +29,10 @@ const sentence = async () => (await element.locator('.captions').innerText()).re
 
 /** Presses a key, and returns the sentence of the step that it leads to. */
 async function press(key: string): Promise<string> {
+  const from = await position(element);
   await page.keyboard.press(key);
-  const step = await element.evaluate((node: RaftPlayground) => node.cluster?.frame().header.step);
+  await expect.poll(() => position(element)).not.toEqual(from);
+  const { step } = await position(element);
   await expect.poll(sentence).toMatch(new RegExp(`Step ${step} \\S`));
   return sentence();
 }
@@ -84,8 +86,11 @@ test('a server joins and gets its vote, and a joint configuration removes anothe
     'S3 does not know that it was removed',
     'ignores S3’s vote request',
   );
-  await expect(press('j')).resolves.not.toContain('S3');
-  await expect.poll(() => element.locator('.notice').innerText()).toMatch(/^Nothing changed among the members/);
+  await page.keyboard.press('j');
+  await expect.poll(() => element.locator('.notice').innerText()).toMatch(/^No change is due.*ignore campaigns/);
+  await element.locator('[data-server="3"]').click();
+  await element.getByRole('heading', { name: 'Server 3 · Candidate · removed' }).waitFor();
+  await element.getByRole('menuitem', { name: 'Make leader', disabled: true }).waitFor();
 });
 
 test('Add server says when no spare is left', async () => {

@@ -4,7 +4,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import { faults } from './axe.js';
-import { clickControl, ready } from './element.js';
+import { clickControl, openRequestForm, ready } from './element.js';
 import { useSite, type VisitOptions } from './harness.js';
 import { stored } from './kept.js';
 import { followBarLink } from './site-bar.js';
@@ -61,7 +61,7 @@ test('a server is added as a learner, is promoted, and votes', async () => {
 
 test('the request form has visible labels and leaves the stage uncovered', async () => {
   await open('#servers=5&seed=1&preset=paper');
-  await click('[data-sheet="request"]');
+  await openRequestForm(element);
   await element.locator('[name="operation"]').selectOption('get');
   await expect
     .poll(() => element.locator('.write label > span:not(.visually-hidden)').allTextContents())

@@ -4,7 +4,7 @@ import type { Locator } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import { faults } from './axe.js';
-import { clickControl, ready } from './element.js';
+import { clickControl, openRequestForm, ready } from './element.js';
 import { useSite, type VisitOptions } from './harness.js';
 
 const site = useSite();
@@ -55,12 +55,11 @@ test.each([
   const options = width >= 860 ? 2 : 0;
   await expect.poll(() => element.locator('.tool-row button:visible').count()).toBe(6 + options);
   await press('[data-do="moreTools"]');
-  await expect
-    .poll(() => element.locator('.tool-row button:not([data-do="moreTools"]):visible').count())
-    .toBe(14 + options);
+  await expect.poll(() => element.locator('.tool-row button:not([data-do="moreTools"]):visible').count()).toBe(14);
   await expect.poll(() => obscured('.tool-row button', mayScroll)).toEqual([]);
   for (const sheet of ['membership', 'logs', 'request', 'network', 'partition']) {
-    await press(sheet === 'partition' ? '.tool-sheet [data-act="partition"]' : `[data-sheet="${sheet}"]`);
+    if (sheet === 'request') await openRequestForm(element);
+    else await press(sheet === 'partition' ? '.tool-sheet [data-act="partition"]' : `[data-sheet="${sheet}"]`);
     await element.locator(`.tool-sheet[data-open="${sheet}"] > div:visible button`).first().waitFor();
     const parts = `.tool-sheet :is(button, input, select, h3)${mayScroll ? '' : ', .tool-sheet'}`;
     await expect.poll(() => obscured(parts, mayScroll), { message: sheet }).toEqual([]);

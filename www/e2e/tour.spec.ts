@@ -60,7 +60,14 @@ function isOnTop(element: Locator, target: string): Promise<boolean> {
 const CLUSTER = '[data-slot="stage"] .ring-view';
 const LEADER = `${CLUSTER} .leader[data-server] .shape`;
 
-const TARGETS = ['[data-do="play"]', LEADER, '.scrubber', '[data-panel="rules"]', '.ask-why', '[data-do="share"]'];
+const TARGETS = [
+  '[data-do="play"]',
+  LEADER,
+  '.scrubber',
+  '[data-panel="rules"]',
+  '[data-panel="events"]',
+  '[data-do="share"]',
+];
 
 test('the tour goes through six real things, forwards and backwards, with the keyboard alone', {
   tags: 'quick',

@@ -5,7 +5,7 @@ import { expect } from 'vitest';
 import { learnPath } from '../../../tools/scripts/site/page.mjs';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { replaceText } from '../builder-text.js';
-import { clickControl, openLayout, openPanel } from '../element.js';
+import { clickControl, openLayout, openPanel, openRequestForm } from '../element.js';
 import {
   arrive,
   attemptOffers,
@@ -61,7 +61,7 @@ async function append(field: Locator, mark: string): Promise<void> {
 async function write(visitor: Visitor): Promise<string> {
   const { page } = visitor;
   await toSandbox(page);
-  await clickControl(playground(page), '[data-sheet="request"]');
+  await openRequestForm(playground(page));
   const form = page.locator('form.write');
   return visitor.make('value', async (mark) => {
     // A client that is waiting for an answer sends nothing else.

@@ -34,7 +34,7 @@ import { type Change, ClusterState, type InFlightMessage, LogEntry, RaftEvent, t
 
 export interface NextChangeOptions {
   /**
-   * `'sandbox'` stops where the Sandbox's Next change does: also at each stage of a snapshot and when a learner has caught up,
+   * `'sandbox'` also stops, like the Sandbox's Next change, at each stage of a snapshot and when a learner has caught up,
    * but only for the first ignored campaign of a removed server. The default is `'basic'`.
    */
   stops?: 'basic' | 'sandbox';

@@ -9,7 +9,7 @@ import type { DirectedMove, RecordedMove } from '../model/directed-move.js';
 import { milestonesAround } from '../model/milestones/index.js';
 import { Reach } from '../model/reach/reach.js';
 import { direct } from '../moves/staging/direct.js';
-import { whyNotOffered } from '../moves/staging/offer.js';
+import { isOffered } from '../moves/staging/offer.js';
 import { type Narration, narrateCluster, type UserMove } from '../narration/moves/narrate.js';
 import { describeDirected } from '../narration/moves/staging/describe.js';
 import { languageIn } from '../util/language.js';
@@ -99,5 +99,5 @@ export function suggestedMove(store: Store, run: Run): DirectedMove | undefined 
       .of('voteRefused', last.step)
       .some(({ server, why }) => server === action.server && why === 'leaderAlive') &&
     !milestones.of('elected', last.step).some(({ server }) => server === action.server);
-  return isIgnored && !whyNotOffered(run, move) ? move : undefined;
+  return isIgnored && isOffered(run, move) ? move : undefined;
 }

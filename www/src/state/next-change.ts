@@ -5,24 +5,24 @@ import type { Context } from './playback-commands.js';
 import { captionAt, isHit, stepForward } from './stepping.js';
 
 /** Goes to the next or the previous change, or to a caption or a breakpoint on the way. */
-export function stepToChange(context: Context, direction: 1 | -1, stops: Stops = 'sandbox'): void {
+export function stepToChange(context: Context, direction: 1 | -1, stops: Stops, limitMs?: number): void {
   const { store, player } = context;
   store.say('');
   player.pause();
   if (direction < 0) player.seek(previousStop(context, stops));
-  else skipToChange(context, stops);
+  else skipToChange(context, stops, limitMs);
 }
 
-function skipToChange(context: Context, stops: Stops): void {
+function skipToChange(context: Context, stops: Stops, limitMs?: number): void {
   const { store, run } = context;
   const { step: from, timeMs, events: since } = run.frame().header;
   const caption = captionAt(context, from);
-  const result = nextChange(run, stops, () => {
+  const advance = () => {
     if (!stepForward(context)) return false;
     const { step } = run.frame().header;
     return !isHit(context, step) && captionAt(context, step) === caption;
-  });
-  if (result !== 'gaveUp') return;
+  };
+  if (nextChange(run, stops, advance, limitMs) !== 'gaveUp') return;
   const passedMs = Math.round(run.frame().header.timeMs - timeMs);
   // Any other campaign would have been a stop.
   const hasIgnored = run.lastEvents({ since, kinds: ['becomePreCandidate', 'becomeCandidate'] }).length > 0;

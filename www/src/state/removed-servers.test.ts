@@ -6,6 +6,7 @@ import { countBits, leaderOf } from '../model/index.js';
 import { readMembership } from '../model/membership.js';
 import { PRESETS } from '../model/presets.js';
 import { type TermStart, termStarts } from '../model/terms.js';
+import { isOffered, whyNotOffered } from '../moves/staging/offer.js';
 import { withoutIgnoredCandidates } from './ignored-candidates.js';
 import { markersOf } from './marker-feed.js';
 import { memberTermStarts } from './member-terms.js';
@@ -107,4 +108,10 @@ test('removed servers that vote for each other are not counted', async () => {
     expect(removed.filter(({ id, role }) => role === ROLE.candidate && isCounted(run, id))).toEqual([]);
   }
   expect(hasSecondVote).toBe(true);
+});
+
+test('the page does not offer Make leader to a removed server, but the console may try it', async () => {
+  const run = await afterRemoval();
+  expect([2, 3].map((server) => isOffered(run, { kind: 'elect', server }))).toEqual([true, false]);
+  expect(whyNotOffered(run, { kind: 'elect', server: 3 })).toBeUndefined();
 });

@@ -23,7 +23,7 @@ export const contrast = {
   servers: 'Servers',
   crash: 'Crash',
   restart: 'Restart',
-  pause: 'Pause',
+  pause: 'Pause server',
   resume: 'Resume',
   promote: 'Promote',
   replicate: 'Replicate',

@@ -3,13 +3,6 @@ import type { ServerView } from '../../model/index.js';
 /** Strings of the inspector. */
 export const inspector = {
   nothingSelected: 'Select a server, a message or a link.',
-  crash: 'Crash',
-  restart: 'Restart',
-  pauseServer: 'Pause',
-  resume: 'Resume',
-  timeout: 'Time out',
-  heartbeat: 'Send heartbeat',
-  propose: 'Append an entry',
   proposal: (index: number): string => `p=${index}`,
   none: 'none',
   lastEntry: (index: number, term: number): string => (index === 0 ? 'empty' : `index ${index}, term ${term}`),

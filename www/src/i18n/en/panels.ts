@@ -68,6 +68,8 @@ export const panelWords = {
 
   // ------------------------------------------------------------ inspector
   inspect: {
+    serverMenu: 'Server menu',
+    oldLeader: (server: string): string => `${server} still thinks it leads, but a leader was elected in a later term.`,
     onDisk: 'On disk',
     inMemory: 'In memory',
     lastEntry: 'last log entry',
@@ -96,12 +98,12 @@ export const panelWords = {
     apply: 'Apply',
     nothing: 'Select a server or a link.',
     names: {
-      snapshot: 'Take a snapshot',
+      snapshot: 'Take snapshot',
       transfer: 'Request a leadership transfer',
       addLearner: 'Add as learner',
       addVoter: 'Promote to voter',
       demote: 'Demote to learner',
-      remove: 'Remove from the cluster',
+      remove: 'Remove',
       cleanCrash: 'Crash after pending writes finish',
       tear: 'Crash during a write, keeping N entries',
       clockRate: 'Set the clock speed',

@@ -20,7 +20,7 @@ export const tour = {
       'Drag to any earlier moment. Acting there starts a new branch, and the old one is kept.',
     ],
     rules: ['Turn off a rule', 'Each rule of Raft has a switch. Turn one off, and a checker reports what goes wrong.'],
-    why: ['Ask why', 'This explains what the cluster is waiting for. Under Events, click any event to see its causes.'],
+    why: ['Ask why', 'Under Events, click any event to see its causes.'],
     share: [
       'Share the run',
       'A link replays the whole run with your actions. Press ? for the shortcuts and this tour.',

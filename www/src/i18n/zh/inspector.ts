@@ -3,13 +3,6 @@ import type { ServerView } from '../../model/index.js';
 /** 节点、消息和链路的详情。 */
 export const inspector = {
   nothingSelected: '请选择一个节点、一条消息或一条链路。',
-  crash: '宕机',
-  restart: '重启',
-  pauseServer: '暂停',
-  resume: '恢复',
-  timeout: '触发超时',
-  heartbeat: '立即发心跳',
-  propose: '追加一个条目',
   proposal: (index: number): string => `p=${index}`,
   none: '无',
   lastEntry: (index: number, term: number): string => (index === 0 ? '空' : `索引 ${index}，任期 ${term}`),

@@ -68,6 +68,8 @@ export const panelWords: PanelWords = {
 
   // ------------------------------------------------------------ inspector
   inspect: {
+    serverMenu: '节点菜单',
+    oldLeader: (server) => `${server} 仍以为自己是 Leader，但更高的任期已选出过 Leader。`,
     onDisk: '磁盘上',
     inMemory: '内存中',
     lastEntry: '最后一个条目',

@@ -11,9 +11,10 @@ import { reaches, snapshotStageOf } from './snapshot-stages.js';
 
 /**
  * `basic` are the stops of `raft.nextChange()`, which must stay as released. `sandbox` adds the stages of a snapshot and a
- * learner that has caught up, and leaves out a removed server's ignored campaigns.
+ * learner that has caught up, and leaves out a removed server's ignored campaigns. It is released too. `page` is for the
+ * site's buttons and keys, and adds a request that fails or times out.
  */
-export type Stops = 'basic' | 'sandbox';
+export type Stops = 'basic' | 'sandbox' | 'page';
 
 /** A search gives up after this many of the longest election timeouts, or after this many steps. */
 const MAX_TIMEOUTS = 2;
@@ -53,11 +54,12 @@ export function nextChange(
   cluster: Cluster,
   stops: Stops = 'basic',
   step = (): boolean => cluster.step(),
+  limitMs = MAX_TIMEOUTS * longestTimeoutMs(cluster),
 ): 'changed' | 'stopped' | 'gaveUp' {
   const { timeMs, endTimeMs } = cluster.frame().header;
-  const deadlineMs = Math.max(timeMs, endTimeMs) + MAX_TIMEOUTS * longestTimeoutMs(cluster);
+  const deadlineMs = Math.max(timeMs, endTimeMs) + limitMs;
   const lines = cluster.experiment.script?.length ?? 0;
-  let extraSteps = stops === 'sandbox' ? MAX_EXTRA_STEPS : 0;
+  let extraSteps = stops === 'basic' ? 0 : MAX_EXTRA_STEPS;
   for (let steps = 1; ; steps++) {
     const since = cluster.frame().header.events;
     if (!step()) return 'stopped';
@@ -84,13 +86,13 @@ export function findPreviousChange(run: Run, stops: Stops = 'basic'): number {
 }
 
 /** The last change among the events from `since` up to, but not including, `until`. */
-function lastChange(run: Run, stops: Stops, since: number, until: number): EventView | undefined {
+export function lastChange(run: Run, stops: Stops, since: number, until: number): EventView | undefined {
   const [kinds, isStop] =
-    stops === 'sandbox' ? [sandboxKinds(run), sandboxTest(new IgnoredCampaigns(run))] : [KINDS, isChange];
+    stops === 'basic' ? [KINDS, isChange] : [sandboxKinds(run), sandboxTest(new IgnoredCampaigns(run))];
   // The change is usually near, but may lie behind thousands of deliveries, so the batches grow.
   for (let [end, limit] = [until, 1]; ; limit = Math.min(2 * limit, MAX_BATCH)) {
     const events = run.lastEvents({ since, until: end, kinds, limit });
-    const change = events.find((event) => isStop(run, event));
+    const change = events.find((event) => (stops === 'page' && isFailure(event)) || isStop(run, event));
     const oldest = events.at(-1);
     if (change || !oldest) return change;
     end = oldest.id;
@@ -109,6 +111,10 @@ function sandboxTest(ignored: IgnoredCampaigns): typeof isChange {
       ? snapshotStageOf(run, event) !== undefined
       : !ignored.includes(event) && isChange(run, event);
 }
+
+/** A write that fails or times out may change no log. */
+const isFailure = ({ kind, data }: EventView): boolean =>
+  kind === 'returned' && data.client !== null && data.outcome !== 'ok';
 
 /** Of a broadcast, only the last arrival is a change. */
 function isChange(run: Run, { kind, data, server, step }: EventView): boolean {

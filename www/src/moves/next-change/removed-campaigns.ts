@@ -10,9 +10,9 @@ import { stateAt } from '../../model/step-events.js';
 
 type Kinds = readonly EventView['kind'][];
 
-const CAMPAIGNS: Kinds = ['becomePreCandidate', 'becomeCandidate'];
+export const CAMPAIGNS: Kinds = ['becomePreCandidate', 'becomeCandidate'];
 /** A server that has been added again has one of these after its last campaign. */
-const REPLICATION: Kinds = ['entriesAppended', 'snapshotInstalled'];
+export const REPLICATION: Kinds = ['entriesAppended', 'snapshotInstalled'];
 /** After one of these, a campaign may have another effect than the one before. */
 const CONDITIONS: Kinds = ['acted', 'becomeLeader', 'configurationChanged', 'linkBroke', 'linkRecovered'];
 

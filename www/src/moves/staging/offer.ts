@@ -33,3 +33,10 @@ export function whyNotOffered(run: Run, move: DirectedMove, network = new Reach(
   const receivers = leader === server ? network.members.filter(({ id }) => network.canFollow(leader, id)) : [server];
   return receivers.some((one) => compareLogs(leader, one) > 0) ? undefined : 'needless';
 }
+
+/** Whether the page offers a move. It offers no election to a removed server, although the console may try one. */
+export function isOffered(run: Run, move: DirectedMove): boolean {
+  const network = new Reach(run);
+  const isRemoved = move.kind === 'elect' && network.membership.servers[move.server - 1]?.exit === 'removed';
+  return !isRemoved && !whyNotOffered(run, move, network);
+}

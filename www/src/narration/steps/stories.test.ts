@@ -10,7 +10,7 @@ import type { Preset } from '../../model/presets.js';
 import { eventsOfStep, isVisibleStep } from '../../model/step-events.js';
 import { findPreviousChange, nextChange, type Stops } from '../../moves/next-change/changes.js';
 import { newsFinder } from '../../moves/next-change/removed-campaigns.js';
-import { type SandboxLine, sandboxAfter, WRITE } from '../../testing/sandbox-steps.js';
+import { PARTITION, type SandboxLine, sandboxAfter, WRITE } from '../../testing/sandbox-steps.js';
 import { describeStep } from './describe-step.js';
 
 /** Each stage's sentence, whose first group is a server, and the event that this server must have in the step. */
@@ -200,4 +200,23 @@ test('Previous change passes many ignored campaigns without reading the state at
   const at = vi.spyOn(run, 'at');
   expect(findPreviousChange(run, 'sandbox')).toBe(previous);
   expect(at.mock.calls.length).toBeLessThan(50);
+});
+
+test('the last vote of a tie says that the vote is split, and an election that is won does not', async () => {
+  const run = await start([{ type: 'setRule', rule: 'voteStickiness', on: false }, { type: 'crash', server: 2 }, 30]);
+  run.timeout(1);
+  run.timeout(3);
+  run.deliverAll({ from: 1, to: 4 });
+  expect(sentence(run)).not.toContain('split');
+  run.deliverAll({ from: 3, to: 5 });
+  const [tie, ...later] = story(run, 'page');
+  expect(tie).toContain('The vote is split 2–2.');
+  expect(later.join()).not.toContain('split');
+});
+
+test('a write that fails because its entry is replaced is told', async () => {
+  const run = await start([PARTITION, { ...WRITE, server: 2 }, 800, { type: 'heal' }]);
+  const told = story(run, 'page');
+  expect(run.history()).toMatchObject([{ outcome: 'fail' }]);
+  expect(told.join('\n')).toMatch(/^S2 replaces its log .* Client A is told that its write to x was rejected/m);
 });

@@ -72,7 +72,7 @@ export class LinkForm extends PanelView {
             )}
           </select>
           <button type="button" class="small" data-act=${cut ? 'mend' : 'cut'}
-            @click=${() => this.emit('act', { type: cut ? 'mend' : 'cut', a: from, b: to, oneWay })}>${cut ? t.mend : t.cut}</button>
+            @click=${() => this.emit('act', { type: cut ? 'mend' : 'cut', a: from, b: to, oneWay })}>${t.cluster.menu[cut ? 'reconnect' : 'cut']}</button>
         </span>
         <span class="values">
           <span>${t.cluster.latency}</span>

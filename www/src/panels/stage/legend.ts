@@ -10,6 +10,8 @@ export interface LegendState {
   frame: Frame;
   /** In a lesson, the buttons and notes beside the legend are left out. */
   isLesson: boolean;
+  /** Whether "Why is nothing happening?" is shown. */
+  offersWhy: boolean;
   /** `null` unless quorums are shown. */
   quorums: Quorums | null;
   /** The quality of all links, if it has been changed. */
@@ -18,7 +20,7 @@ export interface LegendState {
 
 /** The bottom edge of the stage: the legend, notes on quorums and links, and the button that asks for an explanation. */
 export class LegendView extends View {
-  update({ frame, isLesson, quorums, network }: LegendState): void {
+  update({ frame, isLesson, offersWhy, quorums, network }: LegendState): void {
     const { t } = this;
     const term = Math.max(1, ...frame.servers.map(({ lastTerm }) => lastTerm));
     render(
@@ -47,7 +49,7 @@ export class LegendView extends View {
           ${network ? html`<li class="all-links">${t.cluster.allLinks(t.cluster.linkQuality(network))}</li>` : nothing}
         </ul>
         <button type="button" class="ghost small in-flight" title=${t.toolbar.inFlightHint} @click=${() => this.#listMessages()}>${t.toolbar.inFlight(frame.header.messages)}</button>
-        <button type="button" class="ghost small ask-why" @click=${() => this.emit('why', null)}>${t.stallTitle}</button>`
+        <button type="button" class="ghost small ask-why" ?data-idle=${!offersWhy} @click=${() => this.emit('why', null)}>${t.stallTitle}</button>`
         }`,
       this.root,
     );

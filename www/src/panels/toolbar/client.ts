@@ -22,6 +22,10 @@ export interface ClientState {
   last: OperationView | null;
   /** The key and value of the form, until the user types others. */
   next: Write;
+  /** The server that "Leader" stands for. With 0, the engine chooses. */
+  leader: number;
+  /** Who sends a request of the toolbar in place of the default client. */
+  sender(operation: 'put' | 'get', preferred: string): string;
 }
 
 /** Everything a client can ask for, under any name. Unless a server is named, the cluster finds the leader. */
@@ -36,7 +40,7 @@ export class ClientView extends View {
     super(host);
     this.root.addEventListener('submit', (event) => {
       event.preventDefault();
-      this.send();
+      this.send(this.#operation, this.#typedClient());
     });
   }
 
@@ -117,14 +121,19 @@ export class ClientView extends View {
     if (this.#state) this.update(this.#state);
   }
 
-  /** Sends a write from the form's client to the form's server. */
+  /** The server that a request names, or 0. */
+  target(operation: Operation): number {
+    return this.#server || (operation === 'get' && this.#mode === 'follower' ? 0 : (this.#state?.leader ?? 0));
+  }
+
+  /** Sends a write to the form's server. */
   write(write: Write): void {
-    this.emit('act', { ...this.#action('put'), ...write });
+    this.emit('act', { ...this.#action('put', this.#sender('put')), ...write });
   }
 
   /** Sends the form's request, or the same with another operation. A typed number is then increased, so that each write differs. */
-  send(operation = this.#operation): void {
-    this.emit('act', this.#action(operation));
+  send(operation = this.#operation, client = this.#sender(operation)): void {
+    this.emit('act', this.#action(operation, client));
     if (operation === 'get') return;
     const input = this.root.querySelector<HTMLInputElement>('input[name="value"]');
     const next = Number(input?.value);
@@ -132,13 +141,26 @@ export class ClientView extends View {
       input.value = String(next + 1);
   }
 
-  #action(operation: Operation): Action {
-    const text = (name: string) =>
-      this.root.querySelector<HTMLInputElement>(`input[name="${name}"]`)?.value.trim() ?? '';
-    const client = text('client') || DEFAULT_CLIENT;
-    const key = text('key') || 'x';
-    const value = text('value');
-    const at = this.#server > 0 ? { server: this.#server } : {};
+  #text(name: string): string {
+    return this.root.querySelector<HTMLInputElement>(`input[name="${name}"]`)?.value.trim() ?? '';
+  }
+
+  #typedClient(): string {
+    return this.#text('client') || DEFAULT_CLIENT;
+  }
+
+  /** A client that the user has named stays, as does one whose session the request depends on. */
+  #sender(operation: Operation): string {
+    const client = this.#typedClient();
+    const isAnonymous = operation === 'put' || (operation === 'get' && this.#mode !== 'session');
+    return isAnonymous && client === DEFAULT_CLIENT && this.#state ? this.#state.sender(operation, client) : client;
+  }
+
+  #action(operation: Operation, client: string): Action {
+    const key = this.#text('key') || 'x';
+    const value = this.#text('value');
+    const server = this.target(operation);
+    const at = server > 0 ? { server } : {};
     switch (operation) {
       case 'put':
         return { type: 'clientWrite', client, key, value, ...at };
@@ -150,7 +172,7 @@ export class ClientView extends View {
           client,
           key,
           value,
-          ...(text('expected') === '' ? {} : { expected: text('expected') }),
+          ...(this.#text('expected') === '' ? {} : { expected: this.#text('expected') }),
           ...at,
         };
       case 'delete':

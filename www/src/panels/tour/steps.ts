@@ -10,6 +10,6 @@ export const STEPS: readonly { name: StepName; target: string; keepClear?: strin
   { name: 'crash', target: `${CLUSTER} [part~="node"]`, keepClear: CLUSTER },
   { name: 'lookBack', target: '.transport .scrubber', keepClear: CLUSTER },
   { name: 'rules', target: '.tabs [data-panel="rules"]' },
-  { name: 'why', target: '.ask-why', keepClear: CLUSTER },
+  { name: 'why', target: '.tabs [data-panel="events"]' },
   { name: 'share', target: '.corner [data-do="share"]' },
 ];

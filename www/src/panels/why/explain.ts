@@ -165,11 +165,11 @@ export class ExplainView extends PanelView {
     const { t } = this;
     switch (action.type) {
       case 'restart':
-        return `${t.restart} ${t.serverName(action.server)}`;
+        return `${t.cluster.menu.restart} ${t.serverName(action.server)}`;
       case 'resume':
-        return `${t.resume} ${t.serverName(action.server)}`;
+        return `${t.cluster.menu.resume} ${t.serverName(action.server)}`;
       case 'deliver':
-        return t.deliver;
+        return t.cluster.menu.deliver;
       case 'setLoss':
         return t.stopLoss;
       default:
