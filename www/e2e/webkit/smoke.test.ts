@@ -17,6 +17,23 @@ const PAGES = {
 };
 const SERVER = '[part~="node"]';
 
+/** Runs in the page. The most actions that a run has in the sessions, and in the list of recent runs. */
+function storedActions(): Promise<number[]> {
+  type Stored = { actions: number; runs?: { recording: string }[] };
+  const count = ({ actions, runs }: Stored): number =>
+    runs?.[0] ? (JSON.parse(runs[0].recording).branches[0].actions?.length ?? 0) : actions;
+  const most = (database: string, store: string) =>
+    new Promise<number>((resolve) => {
+      const opening = indexedDB.open(database);
+      opening.onsuccess = () => {
+        const reading = opening.result.transaction(store).objectStore(store).getAll();
+        reading.onsuccess = () => resolve(Math.max(...reading.result.map(count)));
+        opening.result.close();
+      };
+    });
+  return Promise.all([most('raft-playground', 'sessions'), most('raft-playground-runs', 'summaries')]);
+}
+
 describe('in WebKit', { tags: 'nightly' }, () => {
   let home = '';
   beforeAll(async () => {
@@ -74,7 +91,8 @@ describe('in WebKit', { tags: 'nightly' }, () => {
     await expect.poll(actions).toBe(1);
     await browser.click('button', 'Write');
     await browser.click('button', 'Write');
-    await expect.poll(actions).toBe(3);
+    // WebKit drops a write that starts only when Back is pressed.
+    await expect.poll(() => browser.read('body', storedActions)).toEqual([3, 3]);
     await browser.back();
     await browser.back();
     await expect.poll(actions).toBe(3);

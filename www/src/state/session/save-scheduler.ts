@@ -18,12 +18,17 @@ export class SaveScheduler {
   #dueAt = 0;
   #cooldownEndsAt = 0;
   #isDirty = false;
+  readonly #disposal = new AbortController();
 
   /** `save` must run synchronously up to its commit, because the page may be unloading. */
   constructor(save: (isLeaving: boolean) => void) {
     this.#save = save;
-    for (const type of UNLOAD_EVENTS) addEventListener(type, this.#onLeave);
-    document.addEventListener('visibilitychange', this.#onVisibility);
+    const { signal } = this.#disposal;
+    // Panels scroll and zoom without telling the store, so leaving the page always calls `save`.
+    for (const type of UNLOAD_EVENTS) addEventListener(type, () => this.#run(true), { signal });
+    // A phone may discard a hidden page without any other event.
+    document.addEventListener('visibilitychange', () => document.hidden && this.#run(true), { signal });
+    for (const type of ['pointerup', 'keyup']) addEventListener(type, () => this.#hurry(), { signal });
   }
 
   schedule(): void {
@@ -42,17 +47,13 @@ export class SaveScheduler {
 
   dispose(): void {
     this.cancel();
-    for (const type of UNLOAD_EVENTS) removeEventListener(type, this.#onLeave);
-    document.removeEventListener('visibilitychange', this.#onVisibility);
+    this.#disposal.abort();
   }
 
-  /** A phone may discard a hidden page without any other event. */
-  readonly #onVisibility = (): void => {
-    if (document.hidden) this.#run(true);
-  };
-
-  /** Panels scroll and zoom without telling the store, so leaving the page always calls `save`. */
-  readonly #onLeave = (): void => this.#run(true);
+  /** WebKit drops a write that starts when Back is pressed, so playback must not delay the write of a user's action. */
+  #hurry(): void {
+    this.#dueAt = Math.min(this.#dueAt, performance.now() + DEBOUNCE_MS);
+  }
 
   #run(isLeaving: boolean): void {
     this.cancel();
