@@ -17,13 +17,13 @@ const PRELOADS = { importViewChunks: 'shell/recorded-figure', importMoveChunks: 
 export const flatImports = {
   name: 'flat-imports',
   apply: 'build',
-  renderChunk(code, { fileName, imports, isEntry, isDynamicEntry }, _, { chunks }) {
+  renderChunk(code, { fileName, imports, moduleIds, isEntry, isDynamicEntry }, _, { chunks }) {
     const pathOf = (/** @type {string} */ name) => `"./${posix.relative(posix.dirname(fileName), name)}"`;
     const own = [fileName, ...allImports(chunks, fileName)];
     const indirect =
       isEntry || isDynamicEntry ? own.filter((name) => name !== fileName && !imports.includes(name)) : [];
     const lines = indirect.map((name) => `\nimport ${pathOf(name)};`);
-    if (chunkOf(chunks, 'element/preload') === fileName) {
+    if (moduleIds.includes(sourceOf('element/preload'))) {
       for (const [declared, module] of Object.entries(PRELOADS)) {
         if (!code.includes(`${declared}(`)) this.error(`www/src/element/preload.ts does not call ${declared}`);
         const names = allImports(chunks, chunkOf(chunks, module)).filter((name) => !own.includes(name));

@@ -6,12 +6,18 @@ import { parse } from 'yaml';
 import { at } from '../build/paths.mjs';
 import { withLineNumbers } from './lesson-anchors.mjs';
 
+/** Several plugins read each lesson. @type {Map<string, any>} */
+const parsed = new Map();
+
 /**
  * Runs of one lesson share steps by YAML aliases, and may override their fields with `<<`.
  *
  * @param {string} text
  */
-export const parseYaml = (text) => parse(text, { merge: true, maxAliasCount: -1 });
+export function parseYaml(text) {
+  if (!parsed.has(text)) parsed.set(text, parse(text, { merge: true, maxAliasCount: -1 }));
+  return structuredClone(parsed.get(text));
+}
 
 /**
  * The contents of `content/lessons/<name>.yaml`. In a lesson, the names of script steps become their numbers.
