@@ -1,5 +1,6 @@
-import { defineConfig } from 'vitest/config';
+import { defaultExclude, defineConfig } from 'vitest/config';
 import { corePlaces } from './tools/scripts/build/core-places.mjs';
+import { BASIC_UNIT_TESTS } from './tools/scripts/checks/basic-tests.mjs';
 import { lessonFiles } from './tools/scripts/site/lesson-files.mjs';
 import { scenarioTitles } from './tools/scripts/site/scenario-titles.mjs';
 import { NIGHTLY_TEST_MS, TEST_MS, WAIT_MS } from './www/src/testing/time-limits.js';
@@ -35,11 +36,11 @@ export default defineConfig({
   test: {
     teardownTimeout: WAIT_MS,
     tags: [
-      { name: 'quick', description: 'Runs in `npm test`: one path through each feature.' },
+      { name: 'quick', description: 'Runs in CI: one path through each feature.' },
       {
         name: 'full',
         description:
-          'A unit test for `npm run test:full` only: it is slow, is outside a sample, or needs the release build.',
+          'A unit test that runs on the optimised engine: it is slow, is outside a sample, or needs the release build.',
       },
       {
         name: 'nightly',
@@ -56,6 +57,7 @@ export default defineConfig({
           name: 'unit',
           root: 'www',
           include: ['src/**/*.test.ts', 'app/**/*.test.ts', '../tools/scripts/**/*.test.ts'],
+          exclude: [...defaultExclude, ...(process.env.WITHOUT_BASIC_TESTS ? BASIC_UNIT_TESTS : [])],
           // Other style sheets are empty in tests. Posters take their colours from these.
           css: { include: [/\.css\?raw$/] },
           // To read the same modules for each file again would take as long as the tests.

@@ -38,6 +38,7 @@ jobs:
       - name: npm start
         run: node tools/scripts/checks/start-check.mjs
       - run: npm test
+      - run: npm run test:ci
       - name: Install the package from git, and draw a picture
         working-directory: ${{ runner.temp }}
         run: |
@@ -62,7 +63,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/setup
       - if: runner.os == 'macOS'
-        run: npm test
+        run: npm test && npm run test:ci
       - if: runner.os == 'Windows'
         run: npm run build
 

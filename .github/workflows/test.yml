@@ -25,4 +25,4 @@ jobs:
             target
           key: cargo-${{ runner.os }}-${{ hashFiles('Cargo.toml', 'Cargo.lock', 'package-lock.json') }}
       - run: npm test
-      - run: npm run test:full -- slow-unit
+      - run: npm run test:ci

@@ -1,8 +1,9 @@
-// npm test: sets up what is missing, then runs the quick tier. `npm run test:full` is the gate of a release,
-// and nightly.mjs has the rest.
+// Sets up what is missing, and runs checks. nightly.mjs has the slowest ones.
 //
-// `node tools/scripts/test.mjs rust web` runs only these groups: lint, rust, web, e2e, package, firefox. `--full` selects the full tier.
-// The group slow-unit is what the full tier adds to the unit tests, on the optimised engine. CI runs it after `npm test`.
+// Without arguments (`npm test`), it runs the list in checks/basic-tests.mjs. `--ci` runs the rest of the quick tier, and the
+// slow unit tests. `--full` runs the full tier, which is the gate of a release.
+// `node tools/scripts/test.mjs rust web` runs these groups, whole: lint, rust, web, e2e, package, firefox.
+// The group slow-unit is what the full tier adds to the unit tests, on the optimised engine.
 // Browser tests start after the last compiler has ended, so that they never compete for the processor.
 // The last line counts the tests, each other check as one: "412 passed, 0 failed". Only the reason for a failed set-up follows it.
 
@@ -14,8 +15,10 @@ import { buildSite } from './build/site.mjs';
 import { explanation, together } from './build/step.mjs';
 import { buildWasm, fetchCrates } from './build/wasm.mjs';
 import { wasmToolchain } from './build/wasm-toolchain.mjs';
+import { BASIC_CRATE } from './checks/basic-tests.mjs';
 import { ensureBrowser } from './checks/browsers.mjs';
 import { goFormat } from './checks/go-checks.mjs';
+import { listedBrowserTests, listedUnitTests, otherBrowserTests, otherUnitTests } from './checks/listed-tests.mjs';
 import * as rust from './checks/rust-checks.mjs';
 import { scriptTypes } from './checks/script-types.mjs';
 import { Tally } from './checks/tally.mjs';
@@ -25,7 +28,9 @@ const QUICK_GROUPS = ['lint', 'rust', 'web', 'e2e', 'package'];
 const FULL_GROUPS = [...QUICK_GROUPS, 'firefox'];
 const GROUPS = [...FULL_GROUPS, 'slow-unit'];
 const full = ['--full', 'slow-unit'].some((argument) => process.argv.includes(argument));
-const asked = process.argv.slice(2).filter((argument) => argument !== '--full');
+const isBasic = process.argv.length <= 2;
+const isRest = process.argv.includes('--ci') && !full;
+const asked = process.argv.slice(2).filter((argument) => !['--full', '--ci'].includes(argument));
 const chosen = asked.length > 0 ? asked : full ? FULL_GROUPS : QUICK_GROUPS;
 /** @param {string[]} groups */
 const wanted = (...groups) => groups.some((group) => chosen.includes(group));
@@ -48,10 +53,11 @@ async function lint(toolchain) {
 }
 
 async function native() {
-  await tally.check('Rust tests', () => rust.tests(full));
-  await tally.check('Rust doc tests', () => rust.docTests(full));
+  const crate = isRest ? 'raft-sim' : undefined;
+  await tally.check('Rust tests', () => rust.tests(full, crate));
+  await tally.check('Rust doc tests', () => rust.docTests(full, crate));
   await tally.check('tests of xtask', rust.xtaskTests);
-  await tally.check('raft-core without std', rust.noStd);
+  if (!isRest) await tally.check('raft-core without std', rust.noStd);
   if (!full) return;
   await tally.check('Rust documentation', rust.documentation);
   await tally.check('fuzz targets', rust.fuzzTargets);
@@ -62,14 +68,14 @@ async function native() {
 async function scripts() {
   await tally.check('TypeScript types', web.types);
   await tally.check('types in tools/scripts/ and bin/', scriptTypes);
-  await tally.check('unit tests', () => web.unitTests(full));
+  await tally.check('unit tests', isRest ? otherUnitTests : () => web.unitTests(full));
 }
 
 async function browsers() {
-  // Some tests compare the page with the command-line program.
-  if (wanted('e2e', 'firefox') || (full && wanted('package'))) await rust.buildRaftSim(full);
+  // Some tests compare the page with the command-line program. The Rust tests build it too.
+  if (!wanted('rust') && (wanted('e2e', 'firefox') || (full && wanted('package')))) await rust.buildRaftSim(full);
   if (wanted('e2e', 'package')) await ensureBrowser('chromium');
-  if (wanted('e2e')) await tally.check('end-to-end tests in Chromium', web.inChromium);
+  if (wanted('e2e')) await tally.check('end-to-end tests in Chromium', isRest ? otherBrowserTests : web.inChromium);
   if (wanted('e2e') && full) await tally.check('the other end-to-end tests', web.inHeadlessShell);
   if (wanted('package')) await tally.check('the package in other projects', () => web.inConsumers(full));
   if (wanted('firefox')) {
@@ -78,13 +84,31 @@ async function browsers() {
   }
 }
 
-async function checks() {
-  requireUnix();
-  requireNode();
-  requireRust();
+/** @param {WasmToolchain} toolchain */
+async function basicChecks(toolchain) {
+  await together(
+    async () => {
+      await tally.check('tests of raft-core', () => rust.tests(false, BASIC_CRATE));
+      await tally.check('doc tests of raft-core', () => rust.docTests(false, BASIC_CRATE));
+      await tally.check('raft-core without std', rust.noStd);
+    },
+    async () => {
+      await installPackages();
+      await buildWasm(toolchain, { quick: true });
+      await buildSite().then(buildPackage);
+      await tally.check('unit tests', listedUnitTests);
+    },
+  );
+  await ensureBrowser('chromium');
+  await tally.check('end-to-end tests in Chromium', listedBrowserTests);
+  console.log(
+    '\nLeft out: format, lint, types, the tests of raft-sim, and the other unit, browser and package tests. `npm run test:ci` runs them.',
+  );
+}
+
+/** @param {WasmToolchain} toolchain */
+async function groupChecks(toolchain) {
   await ensureRustComponents();
-  const toolchain = await wasmToolchain();
-  await fetchCrates();
   const needsBrowser = wanted('e2e', 'package', 'firefox');
   // Compilers and bundlers often keep only one core busy, so two lines of work run side by side.
   await together(
@@ -100,8 +124,21 @@ async function checks() {
     },
   );
   if (needsBrowser) await browsers();
+  if (isRest && wanted('web')) {
+    await buildWasm(toolchain);
+    await tally.check('slow unit tests', web.slowUnitTests);
+  }
   if (wanted('lint', 'web', 'slow-unit', 'package') && !supportedGo())
     console.log(`- gofmt, go vet and the tests of go-test: skipped, they need ${SUPPORTED} on the path`);
+}
+
+async function checks() {
+  requireUnix();
+  requireNode();
+  requireRust();
+  const toolchain = await wasmToolchain();
+  await fetchCrates();
+  await (isBasic ? basicChecks : groupChecks)(toolchain);
 }
 
 const unknown = chosen.filter((group) => !GROUPS.includes(group));

@@ -43,7 +43,7 @@ test('a deployment waits for the tests', () => {
   const { jobs } = parse(read('.github/workflows/deploy.yml'));
   expect(jobs.deploy.needs).toEqual(['test', 'build']);
   expect(jobs.test.uses).toBe('./.github/workflows/test.yml');
-  const gate = ['npm test', 'npm run test:full -- slow-unit'];
+  const gate = ['npm test', 'npm run test:ci'];
   expect(parse(read('.github/workflows/test.yml')).jobs.test.steps.slice(-2)).toEqual(gate.map((run) => ({ run })));
   expect(read('.ci/run').trimEnd().split('\n').slice(-2)).toEqual(gate);
   expect(jobs.build.steps.slice(-3)).toMatchObject([

@@ -73,8 +73,9 @@ const FAILED_TEST = /^ *(FAIL|TIMEOUT|SIG[A-Z]+) \[|^test .* FAILED$/;
  * raft-sim/src are in the full tier too, because they compile that crate a second time.
  *
  * @param {boolean} full
+ * @param {string} [crate] In the quick tier: only the tests of this crate.
  */
-export async function tests(full) {
+export async function tests(full, crate) {
   const runner = hasNextest()
     ? {
         command: ['nextest', 'run', '--status-level=pass', '--failure-output=final'],
@@ -84,11 +85,13 @@ export async function tests(full) {
   /** @type {(...args: string[]) => Promise<string>} */
   const test = (...args) =>
     run('cargo', [...runner.command, '--no-fail-fast', ...args], { ...REVIEWED, echo: FAILED_TEST });
+  const packages = crate ? ['-p', crate] : tested(full);
+  const hasCore = packages.includes('raft-core');
   // A test runs this example, and Cargo builds no example once targets are selected.
-  await run('cargo', ['build', ...tested(full), '--example', 'kv_cluster']);
-  if (full) return test(...tested(full), '--lib', '--bins', '--tests', ...runner.slow);
-  const integration = await test(...tested(full), '--test', '*');
-  return integration + (await test('-p', 'raft-core', '--lib'));
+  if (hasCore) await run('cargo', ['build', ...packages, '--example', 'kv_cluster']);
+  if (full) return test(...packages, '--lib', '--bins', '--tests', ...runner.slow);
+  const integration = await test(...packages, '--test', '*');
+  return hasCore ? integration + (await test('-p', 'raft-core', '--lib')) : integration;
 }
 
 /** The tests inside raft-sim/src, which the quick tier leaves out. The same packages are named, so that features match. */
@@ -131,8 +134,9 @@ export function sweeps(filters) {
  * With the packages of `tests`: others would choose other features, and everything would be built again.
  *
  * @param {boolean} full
+ * @param {string} [crate]
  */
-export const docTests = (full) => run('cargo', ['test', ...tested(full), '--doc']);
+export const docTests = (full, crate) => run('cargo', ['test', ...(crate ? ['-p', crate] : tested(full)), '--doc']);
 
 export const documentation = () =>
   lint((flags) => run('cargo', ['doc', ...LIBRARIES, '--no-deps'], { env: { RUSTDOCFLAGS: flags.join(' ') } }));

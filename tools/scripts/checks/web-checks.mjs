@@ -5,7 +5,7 @@ import { at, root } from '../build/paths.mjs';
 import { runTool } from '../build/run.mjs';
 import { ensureBrowser, findBrowser } from './browsers.mjs';
 
-const QUICK_UNIT_TESTS = 'not full and not nightly';
+export const QUICK_UNIT_TESTS = 'not full and not nightly';
 export const SLOW_UNIT_TESTS = 'full and not nightly';
 
 /** What a compiler or linter prints does not count as tests. */
@@ -54,7 +54,7 @@ export const filesWithSlowTests = (output) =>
 /** @param {boolean} full */
 export const unitTests = (full) => vitest('unit', full ? 'not nightly' : QUICK_UNIT_TESTS);
 
-/** The unit tests of the full tier, without those of `npm test`. */
+/** The unit tests of the full tier, without the quick ones. */
 export const slowUnitTests = () => vitest('unit', SLOW_UNIT_TESTS);
 
 /** One path through each feature, in the whole Chromium: the tests with the tag `quick`. */

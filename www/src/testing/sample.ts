@@ -4,7 +4,7 @@ const STRIDE = 10;
 
 type Define<Args extends unknown[]> = (name: string, run: (...args: Args) => void | Promise<void>) => void;
 
-/** Like `test.each`, but `npm test` runs only a sample. The other cases get the tag `full`. */
+/** Like `test.each`, but only a sample counts as quick tests. The other cases get the tag `full`. */
 export function testSample<Row extends readonly unknown[] | [unknown]>(cases: readonly Row[]): Define<[...Row]>;
 export function testSample<Case>(cases: readonly Case[]): Define<[Case]>;
 export function testSample(cases: readonly unknown[]): Define<unknown[]> {
