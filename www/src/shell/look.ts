@@ -35,7 +35,7 @@ export interface FrameProps {
   state: UiState;
   visible: ReadonlySet<PanelName>;
   run: Run | null;
-  /** The abilities that the run lacks, separated by spaces. `layout.css` hides the controls that need them. */
+  /** The abilities that the run lacks, separated by spaces. `ui/controls.css` hides the controls that need them. */
   lacks: string;
   dispatch(command: Command): void;
 }

@@ -51,9 +51,6 @@ export const core = {
     `${MARKS[kind]}${broken ? `: ${broken.name}` : ''}${kind === 'election' || kind === 'leader' ? `, term ${term}` : ''}${server === null ? '' : `, S${server}`}`,
   noMark: (direction: number): string => (direction > 0 ? 'No mark after this.' : 'No mark before this.'),
 
-  // ------------------------------------------------------------ faults and clients
-  heal: 'Heal',
-
   cluster,
   figure,
   logs,

@@ -1,7 +1,10 @@
 import type { Reference } from '../../model/log-cells.js';
 
-/** Strings of the form that goes to a part of the logs. */
+/** Strings of the logs' controls, such as the form that goes to an index. */
 export const logJumps = {
+  details: 'Details',
+  detailsHint: 'Show nextIndex, matchIndex, lastApplied and what is on disk',
+  whyNot: 'Why is it not committed?',
   jumps: 'Go to a part of the logs',
   index: 'Index',
   go: 'Go',

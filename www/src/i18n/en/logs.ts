@@ -25,8 +25,6 @@ export const logs = {
   roleInTerm: (role: string, term: number): string => `${role}, term ${term}`,
   /** Stands in the row of a log that ends before the visible indexes. */
   endsAt: (index: number): string => `← ends at ${index}`,
-  details: 'Details',
-  detailsHint: 'Show nextIndex, matchIndex, lastApplied and what is on disk',
   mark: {
     commit: 'commitIndex',
     applied: 'lastApplied',
@@ -66,7 +64,6 @@ export const logs = {
       : [];
     return [...facts(cell, reference), ...marks, ...trace].filter(Boolean).join(', ');
   },
-  whyNot: 'Why is it not committed?',
 };
 
 const leads = ({ look }: Reference): boolean => look === 'leader';

@@ -50,9 +50,6 @@ export const core: typeof english = {
     `${MARKS[kind]}${broken ? `：${core.invariantName(broken.invariant, broken.name)}` : ''}${kind === 'election' || kind === 'leader' ? `，任期 ${term}` : ''}${server === null ? '' : `，S${server}`}`,
   noMark: (direction: number): string => (direction > 0 ? '之后没有标记。' : '之前没有标记。'),
 
-  // ------------------------------------------------------------ faults and clients
-  heal: '恢复网络',
-
   cluster,
   figure,
   logs,

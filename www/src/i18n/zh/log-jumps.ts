@@ -3,6 +3,9 @@ import type { Strings } from '../index.js';
 
 /** 在日志中跳转。 */
 export const logJumps: Strings['logJumps'] = {
+  details: '详情',
+  detailsHint: '显示 nextIndex、matchIndex、lastApplied 和已持久化的位置',
+  whyNot: '为什么还没有提交？',
   jumps: '跳到日志的某一处',
   index: '索引',
   go: '跳转',

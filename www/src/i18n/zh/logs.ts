@@ -20,8 +20,6 @@ export const logs: Strings['logs'] = {
     last === 0 ? '所有条目都可能被覆盖' : `之后的每个 Leader 都有条目 ${last > 1 ? `1 至 ${last}` : '1'}`,
   roleInTerm: (role: string, term: number): string => `${role}，任期 ${term}`,
   endsAt: (index: number): string => `← 日志止于索引 ${index}`,
-  details: '详情',
-  detailsHint: '显示 nextIndex、matchIndex、lastApplied 和已持久化的位置',
   mark: {
     commit: 'commitIndex：已知提交到此',
     applied: 'lastApplied：已应用到此',
@@ -61,7 +59,6 @@ export const logs: Strings['logs'] = {
       : [];
     return [...facts(cell, reference), ...marks, ...trace].filter(Boolean).join('，');
   },
-  whyNot: '为什么还没有提交？',
 };
 
 const leads = ({ look }: Reference): boolean => look === 'leader';

@@ -11,9 +11,9 @@ import {
   MAX_TRAVEL_PX,
   reveal,
   scrollAt,
-  spansOf,
   travelOf,
 } from './axis.js';
+import { spansOf } from './spans.js';
 
 const CELL = 47;
 const long: Axis = { first: 1, last: 100_000, visible: 9 };

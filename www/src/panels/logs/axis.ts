@@ -80,17 +80,3 @@ export const contains = ({ first, count }: Span, index: number): boolean => firs
 
 /** A fold takes the first columns of a window: for the last agreed index, the one after it, and an ellipsis. */
 export const FOLD_COLUMNS = 3;
-
-/**
- * The indexes that a window shows. Once it has moved past `agreed`, that index stays in view before a fold. The fold hides none of
- * the indexes in `needed`.
- */
-export function spansOf(window: Span, agreed: number, needed: readonly number[]): Span[] {
-  const { first, count } = window;
-  const hidesNeeded = needed.some((index) => contains({ first, count: FOLD_COLUMNS }, index));
-  if (first <= agreed || count < 2 * FOLD_COLUMNS || hidesNeeded) return [window];
-  return [
-    { first: agreed, count: FOLD_COLUMNS - 1 },
-    { first: first + FOLD_COLUMNS, count: count - FOLD_COLUMNS },
-  ];
-}

@@ -3,10 +3,10 @@
 import { html } from 'lit';
 import type { Strings } from '../../i18n/index.js';
 import type { LogRow } from '../../model/log-cells.js';
-import type { LogJumps } from './logs.js';
+import type { LogControls } from './logs.js';
 
 export const jumpsIn =
-  ({ logJumps: words }: Strings): LogJumps =>
+  ({ logJumps: words }: Strings): LogControls['jumps'] =>
   ({ rows, reference }, { first, last }, moves) => {
     const conflicts = rows.filter(({ firstConflict }) => firstConflict !== null);
     const highest = (key: 'commitIndex' | 'lastIndex') => rows.toSorted((a, b) => b[key] - a[key])[0] as LogRow;
