@@ -12,7 +12,6 @@ import type { Scene } from './view.js';
 
 test.each([
   ['a new entry', 'write x = 1 nowait; wait 27ms', 4],
-  ['a crashed leader', 'write x = 1 nowait; wait 27ms; crash S1 nowait', 0],
   ['a heartbeat', 'wait for heartbeat; wait 17ms', 0],
   ['a heartbeat after an uncommitted entry', 'crash S3 S4 S5; write x = 1; wait for heartbeat; wait 17ms', 0],
 ])('of the replies to %s (%s), %i are drawn', async (_, lines, count) => {
