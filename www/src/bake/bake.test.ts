@@ -525,3 +525,18 @@ test('a table below the logs gets room of its own, so that the poster does not s
   );
   expect(withTable - plain).toBeGreaterThan(40);
 });
+
+describe('a figure downloaded from the Embed page', () => {
+  const fileOf = (release: string) => readFileSync(new URL(`../../fixtures/${release}/figure.html`, import.meta.url));
+
+  test.for(['1a5f9a50', 'd17e570c'])('of %s is left alone', async (release) => {
+    const site = { folder: 'raft', read: () => undefined };
+    await expect(planPage('raft/figure.html', fileOf(release), site)).resolves.toBeUndefined();
+  });
+
+  test('is left alone where it is pasted beside a block', async () => {
+    const file = String(fileOf('d17e570c'));
+    const { plan, html } = await bake(HEAD + fence(TEXT) + file);
+    expect([plan.baked.length, html.includes(file)]).toEqual([1, true]);
+  });
+});

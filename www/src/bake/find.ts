@@ -59,7 +59,8 @@ export interface Block {
 export function findFigures(document: Document): Found[] {
   const blocks = codeBlocks(document).filter(isMarked);
   return all(document, `${TAG},${PRE}`).flatMap((node) => {
-    if (node.name === TAG) return closest(node.parent, TAG) ? [] : elementOf(node);
+    // A downloaded figure that is pasted into a page has its own script.
+    if (node.name === TAG) return closest(node.parent, `${TAG},.raft-file`) ? [] : elementOf(node);
     return blocks.includes(node) ? blockOf(node) : [];
   });
 }

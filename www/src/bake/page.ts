@@ -46,11 +46,12 @@ export interface PagePlan {
   notes: Note[];
 }
 
-/** Undefined: nothing in the page resembles a figure. `path` is relative to the site's root. */
+/** Undefined: nothing in the page resembles a figure, or it is a figure downloaded from the Embed page. `path` is relative to the site's root. */
 export async function planPage(path: string, bytes: Uint8Array, site: Site): Promise<PagePlan | undefined> {
   const roughly = new TextDecoder(utf16Of(bytes) ?? 'utf-8').decode(bytes);
   if (!MARK.test(roughly) && !mayHaveLostBlock(roughly)) return undefined;
   const { source, document } = readPage(bytes);
+  if (first(document, 'head>meta[name=raft-playground-file]')) return undefined;
   const addresses = new Addresses(site, path, first(document, 'base[href]')?.attribs.href);
   const figures = findFigures(document);
   const plan: PagePlan = {
