@@ -59,16 +59,19 @@ function html(embedding: Embedding): string {
   ].join('\n');
 }
 
-/** It has no `style`, which must be an object in MDX. */
-export function frameTag(src: string, title: string, height: number): string {
-  return `${tag('iframe', { src, title, width: '100%', height: String(height), frameBorder: '0', loading: 'lazy' })}</iframe>`;
+/** A theme's `height: auto` overrides the attribute, but not a style. React's MDX accepts a style only as an object. */
+export function frameTag(src: string, title: string, height: number, style: 'html' | 'jsx' | 'none' = 'html'): string {
+  const start = tag('iframe', { src, title, width: '100%', height: String(height), frameBorder: '0', loading: 'lazy' });
+  const styles = { html: ` style="height:${height}px"`, jsx: ` style={{height:${height}}}`, none: '' };
+  return `${start.slice(0, -1)}${styles[style]}></iframe>`;
 }
 
 function iframe(embedding: Embedding): string {
   const { figure, title, height, site, appearance } = embedding;
   const colours = appearance && !figure.attributes.theme ? { theme: appearance.theme, [FOLLOW_PAGE]: '' } : {};
   return [
-    frameTag(pageOf(embedding, colours), title, height),
+    // This code must be valid as both HTML and MDX. Its script sets the style.
+    frameTag(pageOf(embedding, colours), title, height, 'none'),
     `${tag('script', { ...NO_ROCKET_LOADER, async: '', src: `${site}embed-resize.js` })}</script>`,
   ].join('\n');
 }

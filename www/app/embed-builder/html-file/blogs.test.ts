@@ -75,7 +75,7 @@ test.for(Object.keys(BLOGS).filter((id) => id !== 'hugo') as BlogId[])('a path a
     ...FILE,
     title,
   });
-  expect(code).not.toMatch(/\{[{%#]|#\}|\n/);
+  expect(code.replace('style={{height:400}}', '')).not.toMatch(/\{[{%#]|#\}|\n/);
   expect(parseSync('post.jsx', code).errors).toEqual([]);
   const [frame, ...others] = parseFragment(code).childNodes as DefaultTreeAdapterTypes.Element[];
   const attributes = Object.fromEntries(frame?.attrs.map(({ name, value }) => [name, value]) ?? []);
@@ -88,4 +88,13 @@ test('a path and a title stay text in the shortcode of Hugo', () => {
   expect(pasted('hugo', '" >}}', { ...FILE, title: '"a"\n`b` \\' })).toBe(
     '{{< raft src="/%22%20%3E%7D%7D/raft/fig.html" title=`"a" \'b\' \\` height="400" >}}',
   );
+});
+
+test.for(Object.keys(BLOGS) as BlogId[])("in %s, the frame's height is also a style", (id) => {
+  const special: Partial<Record<BlogId, string>> = {
+    hugo: 'style="height:{{ .Get "height" }}px"',
+    docusaurus: 'style={{height:400}}',
+  };
+  const frame = steps(id, 'https://example.org/fig.html').find(({ code }) => code?.startsWith('<iframe'));
+  expect(frame?.code).toContain(special[id] ?? 'style="height:400px"');
 });

@@ -37,7 +37,7 @@ export interface Blog {
 
 /** Hugo drops an iframe from Markdown. `relURL` adds the site's path to a relative address. */
 const HUGO_SHORTCODE =
-  '<iframe src="{{ .Get "src" | relURL }}" title="{{ .Get "title" }}" width="100%" height="{{ .Get "height" }}" frameborder="0" loading="lazy"></iframe>';
+  '<iframe src="{{ .Get "src" | relURL }}" title="{{ .Get "title" }}" width="100%" height="{{ .Get "height" }}" frameborder="0" loading="lazy" style="height:{{ .Get "height" }}px"></iframe>';
 
 /** The folder may also hold posts about Raft, which the generator must still render. */
 const FIGURES = `${FOLDER}/*.html`;
@@ -58,8 +58,8 @@ const paste = (code: string): Step => ({
   text: { en: 'Paste this into the post, as a paragraph of its own.', zh: '把这段代码粘贴到文章中，单独成段。' },
 });
 
-const pasteFrame = ({ name, title, height }: SavedFile, src: string | null): Step[] => [
-  paste(frameTag(src ?? `/${inFolder(name)}`, title, height)),
+const pasteFrame = ({ name, title, height }: SavedFile, src: string | null, style?: 'jsx'): Step[] => [
+  paste(frameTag(src ?? `/${inFolder(name)}`, title, height, style)),
 ];
 
 const pathOf = (setting: string, file: string): Text => ({
@@ -169,7 +169,7 @@ const TABLE = {
         zh: '。请用 `docusaurus start` 预览：网站有子路径时，`docusaurus serve` 会在 iframe 里显示首页',
       }),
     ],
-    embed: pasteFrame,
+    embed: (file, src) => pasteFrame(file, src, 'jsx'),
     tried: '3.10.2',
   },
   astro: {
