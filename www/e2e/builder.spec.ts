@@ -97,11 +97,10 @@ test('the Share sheet hands over the current run, which every format keeps', asy
   const { hash } = await position(element);
   const builder = (await site.visit(address ?? '', CLIPBOARD)).page;
   // Captions are steps, so only a figure without them has the run's hash.
-  const remove = builder.getByRole('button', { name: 'Remove the caption' });
+  const remove = builder.getByRole('button', { name: 'Remove caption' });
   await remove.first().waitFor();
   for (let left = await remove.count(); left > 0; left--) await remove.nth(left - 1).click();
-  await unfold(builder);
-  await builder.getByRole('combobox', { name: 'Before Play' }).selectOption('');
+  await builder.getByRole('combobox', { name: 'Opens on' }).selectOption('');
   for (const format of ['html', 'markdown']) {
     const text = await copied(builder, format);
     const { page } = await site.visit(blog.publish(format === 'html' ? text : markdown.render(text)));
@@ -128,9 +127,9 @@ test('a run that is put in a post confirms its write, and then tells of the cras
   await press('Share');
   await element.getByRole('link', { name: 'Put this run in a post' }).click();
 
-  const captions = page.getByRole('textbox', { name: 'Caption at' });
+  const captions = page.getByRole('textbox', { name: /^Caption / });
   await captions.first().fill('S2 <b>leads</b>.');
-  await page.getByRole('button', { name: 'Remove the caption' }).nth(1).click();
+  await page.getByRole('button', { name: 'Remove caption' }).nth(1).click();
   await page.reload();
   await expect.poll(() => captions.count()).toBe(3);
 
@@ -307,18 +306,21 @@ test('the preview follows a caption that is added, moved or placed', async () =>
     await settled();
     await figure.evaluate((node: RaftPlayground, to) => node.goTo(to), moment);
   };
+  const numberOf = (text: string) =>
+    figure.evaluate(({ moments }: RaftPlayground, wanted) => moments.find((one) => one.text === wanted)?.number, text);
   const expectShown = async (text: string, ms: number) => {
     await settled();
     await expect.poll(() => figure.locator('[part="caption"]').textContent()).toBe(text);
     await expect.poll(async () => Math.round((await position(figure)).timeMs)).toBe(ms);
-    await expect.poll(() => page.getByRole('textbox', { name: `Caption at ${ms} ms` }).inputValue()).toBe(text);
+    const name = `Caption ${await numberOf(text)}`;
+    await expect.poll(() => page.getByRole('textbox', { name, exact: true }).inputValue()).toBe(text);
   };
   await goTo('1900ms');
   await page.getByRole('button', { name: 'Add a caption' }).click();
   await page.keyboard.type('Mine.');
   await expectShown('Mine.', 1900);
   await goTo('900ms');
-  await page.getByRole('button', { name: 'Move the caption at 1900 ms to' }).click();
+  await page.getByRole('button', { name: `Move caption ${await numberOf('Mine.')} to` }).click();
   await expectShown('Mine.', 900);
 
   await page.goto(`${page.url()}&unplaced=Old.`);
@@ -332,7 +334,7 @@ test('the preview follows a caption that is added, moved or placed', async () =>
 
 test('Place replaces a generated caption, and stands beside an edited one', async () => {
   const page = await withRun('&captions=auto');
-  const captions = page.getByRole('textbox', { name: 'Caption at' });
+  const captions = page.getByRole('textbox', { name: /^Caption / });
   const texts = () => captions.evaluateAll((all) => all.map((one) => (one as HTMLTextAreaElement).value));
   const settled = () => page.locator('.result[data-status="ready"]').waitFor();
   await captions.first().fill('Edited.');

@@ -69,7 +69,7 @@ test('a run becomes a file that plays offline, and reopens with its captions', {
   await sandbox.evaluate((node: RaftPlayground) => node.step(30));
   await button(sandbox, 'Share').click();
   await sandbox.getByRole('link', { name: 'Put this run in a post' }).click();
-  const firstCaption = (one: Page) => one.getByRole('textbox', { name: 'Caption at' }).first();
+  const firstCaption = (one: Page) => one.getByRole('textbox', { name: /^Caption / }).first();
   const title = (one: Page) => one.getByRole('textbox', { name: /^Title/ });
   await firstCaption(page).fill(MARKUP);
   await title(page).fill(`A ${MARKUP}`);

@@ -21,7 +21,7 @@ const TEXT = `servers 3\nelect S2\n> ${MINE}`;
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const textOf = async (page: Page) => (await page.locator('.cm-line').allTextContents()).join('\n');
 const title = (page: Page) => page.getByRole('textbox', { name: /^Title/ });
-const captions = (page: Page) => page.getByRole('textbox', { name: 'Caption at' });
+const captions = (page: Page) => page.getByRole('textbox', { name: /^Caption / });
 const offer = (page: Page) => button(page, /^Continue your last post: /);
 const list = (page: Page) => page.getByRole('dialog', { name: 'Recent' });
 const warning = (page: Page) => page.getByText('Your work is not being kept');

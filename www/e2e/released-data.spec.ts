@@ -268,7 +268,8 @@ test('an address of the Embed page of a66137fe keeps its title, and its captions
   const shown = () => shownMoments(page);
   await expect.poll(shown).toEqual(moments);
   await expect.poll(() => page.getByRole('textbox', { name: 'Title' }).inputValue()).toBe('A write & a partition');
-  await expect.poll(() => page.getByRole('textbox', { name: '760 ms' }).inputValue()).toBe('写入 y = 7');
+  const name = `Caption ${moments.findIndex(([, text]: [number, string]) => text === '写入 y = 7') + 1}`;
+  await expect.poll(() => page.getByRole('textbox', { name }).inputValue()).toBe('写入 y = 7');
   expect(problems).toEqual([]);
 });
 

@@ -10,6 +10,7 @@ import { ID_PATTERN } from '../../src/util/random-id.js';
 import { type Figure, formatFigure, parseFigure, RUN_OPTIONS } from '../embed/figure.js';
 import { type AnnotatedScenario, annotatedScenario, withRun } from './annotated-scenario.js';
 import { formatAnnotations, parseAnnotations } from './annotation-address.js';
+import { type Anchors, numbered, type Removal } from './caption-edits.js';
 import { NO_REST } from './options.js';
 
 export type BuiltFigure = Figure & Partial<AnnotatedScenario>;
@@ -34,6 +35,10 @@ export interface Choices {
   options: Attributes;
   /** The user has switched the view `title` off, so typing a title no longer adds it. */
   declinesTitle: boolean;
+  /** What Undo restores, oldest first. It is not in the address. */
+  removals: Removal[];
+  /** Captions that an option named until their text was cleared. Typing gives them the option back. It is not in the address. */
+  emptied: Anchors;
 }
 
 /** An attribute that is `undefined` is left out. */
@@ -69,6 +74,8 @@ export function choicesFor(address: Pick<Location, 'search' | 'hash'>): Choices 
     textOptions: isText ? Object.fromEntries(besideText) : {},
     options: { show: DEFAULT_VIEWS, ...(isText ? {} : options) },
     declinesTitle: address.hash.split('&').includes(DECLINES_TITLE),
+    removals: [],
+    emptied: {},
   };
 }
 
@@ -136,8 +143,9 @@ export interface Captioned {
  * page, if that is a post of the same run. Their ids decide, and where one has no id, their actions do.
  */
 export async function withCaptions(choices: Choices, language: Language, earlierHash = ''): Promise<Captioned> {
-  const [{ annotateRun }, { continues, hasActions, withEarlierEdits }, t] = await Promise.all([
+  const [{ annotateRun }, { firstOutage }, { continues, hasActions, withEarlierEdits }, t] = await Promise.all([
     loadModule(import('../../src/posts/auto-captions.js')),
+    loadModule(import('../../src/posts/opening.js')),
     loadModule(import('./earlier-edits.js')),
     loadModule(loadStrings(language)),
   ]);
@@ -146,7 +154,9 @@ export async function withCaptions(choices: Choices, language: Language, earlier
     const { annotations, omitted } = annotateRun(run, t);
     if (choices.annotations.title) annotations.title = choices.annotations.title;
     if (choices.display !== undefined) omitted.push('display');
-    const options = { ...(annotations.captions.length > 0 && { start: '1' }), ...choices.options };
+    const options: Attributes = { ...(annotations.captions.length > 0 && { start: '1' }), ...choices.options };
+    const outage = !choices.options.start && !options.end && firstOutage(run, annotations.captions);
+    if (outage) options.rest ??= String(numbered(annotations.captions).indexOf(outage) + 1);
     const fresh = { annotations, options };
     const clean = { choices: { ...choices, ...fresh }, omitted, hasActions: hasActions(run), earlier: null };
     if (!earlier.run) return clean;

@@ -6,6 +6,7 @@ import { timeIn } from '../../src/model/story.js';
 import { type Annotations, byPosition, type Caption } from '../../src/posts/annotations.js';
 import { annotateRun } from '../../src/posts/auto-captions.js';
 import { actionsOf, readSavedRun } from '../../src/state/author-marks.js';
+import { numbered, withOpeningInRange } from './caption-edits.js';
 import { NO_REST, viewsOf, withView } from './options.js';
 
 export interface Post {
@@ -15,22 +16,26 @@ export interface Post {
 }
 
 /**
- * A three-way merge. The user's edits are whatever differs from the captions that the earlier run would get. They apply as far as both
- * runs have the same steps, and later ones become `unplaced`. Moves both runs.
+ * A three-way merge. The user's edits are whatever differs from the captions that the earlier run would get, unless it is marked as
+ * generated. They apply as far as both runs have the same steps, and later ones become `unplaced`. Moves both runs.
  */
 export function withEarlierEdits(next: Post, earlier: Post, t: Strings): Omit<Post, 'run'> {
   const shared = lastSharedStep(next, earlier);
   const fits = ({ step = 0 }: Caption): boolean => step <= shared;
-  const saved = earlier.annotations.captions.map((one) => ({ step: earlier.run.stepAt(one.timeMs), ...one }));
   // An address without `until` never had generated captions.
   const base: Annotations =
     earlier.annotations.until === undefined ? { title: '', captions: [] } : annotateRun(earlier.run, t).annotations;
-  const typed = without(saved, base.captions).filter(({ text }) => text.trim() !== '');
+  // Another release, or another language, words a generated caption differently.
+  const saved = earlier.annotations.captions
+    .map((one) => ({ step: earlier.run.stepAt(one.timeMs), ...one }))
+    .map((one): Caption => (one.isGenerated && generatedAt(base.captions, one)) || one);
+  const differing = numbered(without(saved, base.captions));
+  const typed = differing.filter(({ isGenerated }) => !isGenerated);
   const removed = without(base.captions, saved).filter(fits);
   const generated = next.annotations.captions.filter(({ step }) => !removed.some((one) => one.step === step));
-  const kept = saved.filter(
-    (one) => fits(one) && (typed.includes(one) || removed.some(({ step }) => step === one.step)),
-  );
+  // Another release may also tell an event at another step. Today's caption of it counts as removed, so the stored one stays.
+  const own = differing.filter((one) => !one.isGenerated || !generatedAt(generated, one));
+  const kept = saved.filter((one) => fits(one) && (own.includes(one) || removed.some(({ step }) => step === one.step)));
   const captions = [...without(generated, kept), ...kept].sort(byPosition);
 
   const typedTitle = earlier.annotations.title === base.title ? '' : earlier.annotations.title;
@@ -49,23 +54,30 @@ export function withEarlierEdits(next: Post, earlier: Post, t: Strings): Omit<Po
       options: withView(next.options, 'title', title !== '' && viewsOf(earlier.options).includes('title')),
     };
 
-  const numbered = (all: Caption[]): Caption[] => all.filter(({ text }) => text.trim() !== '');
+  const shown = numbered(captions);
+  const numberOf = (caption: Caption | undefined): string | undefined => {
+    const found = shown.find((one) => one === caption) ?? shown.find(({ step }) => step === caption?.step);
+    return found && String(shown.indexOf(found) + 1);
+  };
   /** A caption may have another number now. A moment that is gone gets its default. */
-  const moment = (name: string): string | undefined => {
+  const moment = (name: string, byDefault: string | undefined): string | undefined => {
     const value = earlier.options[name];
-    if (!value || value === NO_REST || value === next.options[name]) return value;
+    if (!value || value === NO_REST || (name === 'start' && value === byDefault)) return value;
     const timeMs = timeIn(value);
-    if (timeMs !== undefined) return earlier.run.stepAt(timeMs) <= shared ? value : next.options[name];
-    const at = numbered(captions).findIndex(
-      (one) => fits(one) && one.step === numbered(saved)[Number(value) - 1]?.step,
-    );
-    return at < 0 ? next.options[name] : String(at + 1);
+    if (timeMs !== undefined) return earlier.run.stepAt(timeMs) <= shared ? value : byDefault;
+    const caption = numbered(saved)[Number(value) - 1];
+    return (caption && fits(caption) && numberOf(caption)) || byDefault;
   };
-  return {
-    annotations,
-    options: { ...next.options, ...earlier.options, start: moment('start'), end: moment('end'), rest: moment('rest') },
+  const moments = {
+    start: moment('start', next.options.start),
+    end: moment('end', next.options.end),
+    rest: moment('rest', numberOf(numbered(next.annotations.captions)[Number(next.options.rest) - 1])),
   };
+  return { annotations, options: withOpeningInRange({ ...next.options, ...earlier.options, ...moments }, shown) };
 }
+
+const generatedAt = (captions: Caption[], { step }: Caption): Caption | undefined =>
+  captions.find((one) => one.isGenerated && one.step === step);
 
 const without = (captions: Caption[], others: Caption[]): Caption[] =>
   captions.filter(({ step, text }) => !others.some((one) => one.step === step && one.text === text));

@@ -6,7 +6,8 @@ import { VIEWS } from '../../src/model/figure.js';
 import type { Scenario } from '../../src/model/index.js';
 import { CHAPTERS, CONTRASTS, type Titles } from '../experiments.js';
 import { allowFields } from './allow-fields.js';
-import { annotationFields } from './annotation-fields.js';
+import { annotationFields, editsOf } from './annotation-fields.js';
+import type { MomentName } from './caption-edits.js';
 import { type Attributes, type Choices, defined } from './choices.js';
 import { checkbox, type Option, segmented, select } from './fields.js';
 import { NO_REST, switchView, type View, viewsOf } from './options.js';
@@ -77,11 +78,14 @@ function optionFields({ t, choices, preview, change }: FormContext): TemplateRes
   const captions = (preview.loaded?.moments ?? []).map(
     ({ number, text }): Option => [`${number}`, `${number}. ${text}`],
   );
-  const moment = (name: 'start' | 'end' | 'rest', ...more: Option[]) => html`
+  const isPost = choices.source === 'run';
+  const setMoment = (name: MomentName, value: string | undefined) =>
+    isPost ? change(editsOf({ choices, preview }).choose(name, value)) : set({ [name]: value });
+  const moment = (name: MomentName, ...more: Option[]) => html`
     <div class="moment">
-      ${choice(name, t[name], [['', t.unset[name]], ...more, ...captions])}
+      ${select(name, t[name], [['', t.unset[name]], ...more, ...captions], { value: choices.options[name] }, (value) => setMoment(name, value))}
       <button type="button" data-do="${name}-now" aria-label=${t.nowFor[name]}
-        @click=${() => set({ [name]: preview.now() })}>${t.now}</button>
+        @click=${() => setMoment(name, preview.now())}>${t.now}</button>
     </div>`;
 
   return html`
@@ -91,7 +95,7 @@ function optionFields({ t, choices, preview, change }: FormContext): TemplateRes
     </fieldset>
     <fieldset>
       <legend>${t.moments}</legend>
-      ${moment('start')}${moment('end')}${moment('rest', [NO_REST, t.noRest])}
+      ${moment('start')}${moment('end')}${isPost ? nothing : moment('rest', [NO_REST, t.noRest])}
     </fieldset>
     <fieldset>
       <legend>${t.options}</legend>

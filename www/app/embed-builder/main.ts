@@ -9,6 +9,7 @@ import { scenarioJson } from '../../src/state/scenarios.js';
 import { randomId } from '../../src/util/random-id.js';
 import { startSiteBar } from '../bar.js';
 import { type Titles, titlesIn } from '../experiments.js';
+import { undoByKey } from './annotation-fields.js';
 import { onThemeChange } from './appearance.js';
 import {
   addressOf,
@@ -82,9 +83,9 @@ function change(changed: Partial<Choices>): void {
   choices = { ...choices, ...changed };
   writeAddress();
   if (changed.scenario) void listVariants();
-  // Captions are typed, and the preview stays at the moment that they are about.
-  const isAnnotating = Object.keys(changed).join() === 'annotations';
-  showPreview(isAnnotating ? { delayMs: TYPING_MS, keepsTime: true } : {});
+  // The preview stays at a caption that is typed or moved. After a removal or its undo, it shows the opening.
+  const isAnnotating = changed.annotations && !changed.source;
+  showPreview(isAnnotating ? { delayMs: TYPING_MS, keepsTime: !changed.removals } : {});
 }
 
 /** A change in the form. Choosing another source edits nothing. */
@@ -140,6 +141,8 @@ function useExactRecording(): void {
   change({
     annotations: { ...choices.annotations, title: '', captions: [], isComplete: false },
     options: { ...withView(choices.options, 'title', false), start: undefined, end: undefined, rest: undefined },
+    removals: [],
+    emptied: {},
   });
 }
 
@@ -257,6 +260,7 @@ function open(opened: Choices): void {
   change(next);
 }
 
+addEventListener('keydown', undoByKey);
 addEventListener('hashchange', () => open(choicesFor(location)));
 addEventListener('pageshow', ({ persisted }) => {
   if (!persisted) return;

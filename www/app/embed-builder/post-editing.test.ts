@@ -7,6 +7,7 @@ import type { Source } from '../../src/state/source.js';
 import { buildStory, captionMoments, pacedRun } from '../../src/state/story/story.js';
 import { markOutdatedSteps } from '../../src/state/story/story-pictures.js';
 import { readingMs, StoryPlayer } from '../../src/state/story/story-player.js';
+import { fixture } from '../../src/testing/examples.js';
 import { openCluster } from '../../src/testing/open-cluster.js';
 import { stepInRun } from './annotated-scenario.js';
 import { addressOf, type Choices, choicesFor, figureOf, sandboxAddress, withCaptions } from './choices.js';
@@ -45,7 +46,10 @@ async function post(run: Cluster, earlier?: Choices, id = 'one'): Promise<Choice
 /** Sets a title, rewrites the first caption and that of the crash, and removes the second. */
 function edit(choices: Choices): Choices {
   const captions = choices.annotations.captions
-    .map((one, i) => ({ ...one, text: i === 0 ? 'Calm.' : one.text.replace(/^S2 crashes.*/, 'Boom.') }))
+    .map((one, i) => {
+      const text = i === 0 ? 'Calm.' : one.text.replace(/^S2 crashes.*/, 'Boom.');
+      return text === one.text ? one : { ...one, text, isGenerated: false };
+    })
     .toSpliced(1, 1);
   return { ...choices, annotations: { ...choices.annotations, title: 'Mine', captions } };
 }
@@ -72,6 +76,36 @@ test('a post of 0.1.9 keeps each of its captions when its run goes on, and gets 
   const { captions, unplaced } = (await post(run, earlier, '')).annotations;
   expect(captions.slice(0, -1)).toMatchObject(earlier.annotations.captions);
   expect([captions.at(-1)?.text, unplaced]).toEqual([expect.stringContaining('S2 restarts'), []]);
+});
+
+test('the generated captions of a post of 0.1.10 do not count as typed, whatever their wording', async () => {
+  const { address, typed } = JSON.parse(fixture('d17e570c', 'browser-storage.json')).expected.post;
+  const earlier = at(new URL(address, 'https://example.org/').hash);
+  for (const one of earlier.annotations.captions) if (one.isGenerated) one.text += ' Other words.';
+  const run = await open({ src: earlier.run?.src });
+  run.seekTime(790);
+  run.crash(1);
+  run.advance(500);
+  const next = await post(run, earlier, earlier.runId);
+  expect(textsOf(next)).toEqual(textsOf(await post(run)).with(1, typed));
+  expect(next.annotations.unplaced).toEqual([]);
+});
+
+test('a new post opens where the majority is lost, and an earlier post keeps its opening', async () => {
+  const run = await sandbox();
+  const earlier = await post(run);
+  for (const type of ['crash', 'restart'] as const)
+    for (const server of [1, 3]) {
+      run.act({ type, server });
+      run.advance(700);
+    }
+  const openingOf = (one: Choices) => textsOf(one)[Number(one.options.rest) - 1];
+  const first = await post(run);
+  expect(openingOf(first)).toContain('S3 crashes');
+  expect((await post(run, earlier)).options.rest).toBeUndefined();
+  // The same number names another caption here.
+  const edited = edit(first);
+  expect(openingOf(await post(run, edited))).toBe(openingOf(edited));
 });
 
 const attributesOf = async (choices: Choices) => (await figureOf(at(hashOf(choices)), ''))?.attributes;

@@ -130,6 +130,25 @@ export class Preview {
     if (number) void this.#element?.goTo(number);
   }
 
+  /** The one at which the figure opens. Its text may have been edited since the figure loaded. */
+  openingAmong(captions: readonly Caption[]): Caption | undefined {
+    const moment = this.loaded?.moments[Number(this.loaded.opening) - 1];
+    const near = captions.filter(({ timeMs }) => moment && Math.abs(moment.timeMs - timeMs) < 1);
+    return near.find(({ text }) => text.trim() === moment?.text) ?? near.find((one) => !numberOf(one, this.loaded));
+  }
+
+  /** The captions that the run's own script has, at their steps in the run. */
+  scriptCaptions(): Caption[] {
+    // Until the run has loaded, the figure may be that of a text or a built-in scenario.
+    const isRun = this.figure?.link ?? this.figure?.attributes.src;
+    if (!isRun || !this.loaded?.scenario.script?.some(({ caption }) => caption)) return [];
+    const { moments } = this.loaded;
+    const added = this.figure?.addedCaptions;
+    return moments
+      .filter(({ number }) => !added?.includes(number))
+      .map(({ step, timeMs, text }) => ({ step: stepInRun(step, moments, added), timeMs, text }));
+  }
+
   /** Captions can share a time, so the one that is being edited is found by its number. */
   #sameMomentIn(next: Loaded | null): string {
     if (this.#caption) return String(numberOf(this.#caption, next) ?? `${this.#caption.timeMs}ms`);

@@ -31,7 +31,7 @@ export function placeOf(address: string | URL): Place {
 
 export const playground = (page: Page): Locator => page.locator('#playground');
 export const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
-export const captions = (page: Page): Locator => page.getByRole('textbox', { name: 'Caption at' });
+export const captions = (page: Page): Locator => page.getByRole('textbox', { name: /^Caption / });
 export const source = (page: Page, name: string): Locator => page.getByRole('radio', { name, exact: true });
 export const draftTitle = (page: Page): Locator => page.locator('.panel.author input[name="title-en"]');
 export const playedMoves = (page: Page): Locator => page.locator('.played-moves li');

@@ -58,13 +58,15 @@ export class FileBar {
   /** `more` follows the bar's own buttons. */
   view(language: Language, more: TemplateResult): TemplateResult {
     const t = STRINGS[language];
-    const { status, loaded } = this.#host.preview;
+    const { preview } = this.#host;
+    const obstacle = obstacleOf(preview, t);
     if (this.#notice && this.#notice.address !== this.#host.address()) this.#notice = null;
     const notice = this.#notice;
     return html`
       <div class="file-bar">
         <p role="status" class=${notice?.isError ? 'error' : ''}>${notice?.text(t) ?? nothing}</p>
-        <button type="button" class="primary" ?disabled=${status !== 'ready' || !loaded} @click=${() => this.download(language)}>${this.#isPacking ? t.packing : t.download}</button>
+        <p id="no-download" data-preview=${preview.status}>${obstacle ?? nothing}</p>
+        <button type="button" class="primary" aria-describedby="no-download" ?disabled=${obstacle !== null} @click=${() => this.download(language)}>${this.#isPacking ? t.packing : t.download}</button>
         <button type="button" title=${t.aboutOpen} @click=${() => this.#picker.click()}>${t.open}</button>
         ${this.#picker}${more}
       </div>
@@ -113,6 +115,13 @@ export class FileBar {
     this.#notice = { text, isError, address: this.#host.address() };
     this.#host.onChange();
   }
+}
+
+/** Why Download is disabled. */
+function obstacleOf({ status, loaded, problems }: Preview, t: Strings): string | null {
+  if (status === 'loading') return t.waiting;
+  if (status === 'failed') return t.hasError(problems[0]?.message ?? '');
+  return loaded ? null : t.noFigure;
 }
 
 const reasonOf = (error: unknown, t: Strings): string =>

@@ -5,6 +5,9 @@ import type { FileProblem } from './format.js';
 
 const en = {
   download: 'Download as one HTML file',
+  waiting: 'Waiting for the preview…',
+  noFigure: 'There is no figure to download yet.',
+  hasError: (message: string): string => `The figure cannot be downloaded: ${message}`,
   packing: 'Packing the file…',
   open: 'Open a file',
   aboutOpen: 'Edit an HTML file that you downloaded here. You can also drop it on this page.',
@@ -59,6 +62,9 @@ export type Strings = typeof en;
 
 const zh: Strings = {
   download: '下载为单个 HTML 文件',
+  waiting: '正在等待预览…',
+  noFigure: '还没有可下载的交互图。',
+  hasError: (message) => `无法下载：${message}`,
   packing: '正在打包…',
   open: '打开文件',
   aboutOpen: '继续编辑从本页下载的 HTML 文件，也可以直接把文件拖进来。',
