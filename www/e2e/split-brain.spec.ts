@@ -79,6 +79,17 @@ test.each([
   await expect.poll(async () => ({ server: null, ...(await last()) })).toMatchObject({ value: '2', ...expected });
 });
 
+test('a write to the old leader leaves the confirmed one in view', async () => {
+  const { element, button, act } = await openSandbox(site);
+  await button('Partition').click();
+  await act((cluster) => void cluster.advance(1_500));
+  await element.getByRole('button', { name: /^Write to S/ }).click();
+  await act((cluster) => void cluster.advance(100));
+  await element.locator('[data-server="2"]').click();
+  await element.getByRole('menuitem', { name: 'Write here' }).click();
+  for (const hasText of ['put x = 2 → ?', 'put x = 1 → OK']) await element.locator('.bubble', { hasText }).waitFor();
+});
+
 test('Write and Read name the server that is chosen in the form', async () => {
   const { element, button } = await openSandbox(site);
   await openRequestForm(element);
