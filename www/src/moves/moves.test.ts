@@ -53,8 +53,8 @@ test.each([
     /^You cut off S1 and S3\. The largest connected group has only 2 of 5 servers, .* Press Heal\.$/,
   ],
   ['servers 3', '3 write snapshot 3', /S1 no longer had the entries that S3 lacked, so S3 got its snapshot\.$/],
-  ['servers 3', '1 2 3 read', /^Read x: refused\. Every server is down\./],
-  ['servers 1', '1 write', /^Write x = 2: refused\. The only server is down\./],
+  ['servers 3', '1 2 3 read', /^Read x: refused\. No server is running\./],
+  ['servers 1', '1 write', /^Write x = 2: refused\. No server is running\./],
   ['servers 5', 'read', /^Read x: 1\. S1 first checked that it still leads, and then answered\.$/],
   ['rule read-index off', 'read', /^Read x: 1\. S1 answered from its copy\.$/],
   ['servers 5', '1 2 3 4', /Only 1 of 5 servers is up, .* Restart two more\.$/],
@@ -225,7 +225,7 @@ testSample([1, 2, 3, 4].flatMap((seed) => [1, 3, 4, 5].map((servers): [number, n
           new RegExp(`${leader.split(' ')[0]} is the (new )?leader|still leads|follows`),
         );
       if (!leader && request.kind !== 'snapshot' && request.kind !== 'read')
-        expect(captionOf(cluster, move)).toMatch(/needed|down|no leader|no majority|no answer/);
+        expect(captionOf(cluster, move)).toMatch(/needed|down|No server is running|no leader|no majority|no answer/);
       const [, value] = /x = (\d+): no answer.*may still take effect/.exec(captionOf(cluster, move)) ?? [];
       if (value) expect(isDecidedAgainst(cluster, `x=${value}`)).toBe(false);
       expectTrue(cluster, captionOf(cluster, move));

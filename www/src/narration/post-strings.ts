@@ -121,6 +121,10 @@ const en = {
       ? `${leads(who)}.`
       : `${leads(who)}, and reaches ${tally.have === tally.total ? all(tally) : some(tally)}.`,
   leadsEqualLogs: (who: Leads, tally: Tally) => `${leads(who)}, and ${all(tally)} now have the same log.`,
+  leadsAtTimes: (leader: string) => `${leader} leads, but reaches enough servers only while a flapping link is up.`,
+  noNewLeader: 'There is no new leader yet.',
+  noRunningLeader: 'No leader is running.',
+  stillLoses: (rate?: string) => `The network still loses ${rate ?? 'some'} of its messages.`,
   unavailable: 'The cluster is unavailable.',
   down: (servers: string, count: number) => `${capitalise(servers, count)} ${by(count, 'is', 'are')} down.`,
   paused: (servers: string, count: number) => `${capitalise(servers, count)} ${by(count, 'is', 'are')} paused.`,
@@ -146,6 +150,8 @@ const en = {
   linksMended: (links: string[]) => `The links ${list(links)} are reconnected.`,
   dropped: (count: number, from: string, to: string) =>
     `${upper(`${spellOut(count)} messages`)} from ${from} to ${to} are dropped.`,
+  clockJumps: (server: string, time: string) => `${server}’s clock jumps forward by ${time}.`,
+  jumpDeposes: (leader: string) => `The jump makes ${leader} step down.`,
   leaderLost: 'The cluster has lost its leader.',
   keepsQuorum: (leader: string, tally: Tally) =>
     `The leader, ${leader}, still reaches ${some(tally)}, which is ${isMajority(tally) ? 'a majority' : 'enough'}.`,
@@ -200,7 +206,7 @@ const en = {
       return `A client asks ${server ? `${server}${target?.age ? ',' : ''} ` : ''}to ${what.command}.`;
     const who = by(count, 'A client', 'Clients');
     if (what.kind === 'read')
-      return `${who} ${by(count, 'reads', 'read')} ${what.key}${count > 1 ? ` ${spellOut(count)} times` : ''}${server ? ` from ${server}` : ''}.`;
+      return `${who} ${by(count, 'reads', 'read')} ${what.key}${count > 2 ? ` ${spellOut(count)} times` : by(count, '', ' twice')}${server ? ` from ${server}` : ''}.`;
     const to = server ? ` to ${server}` : '';
     if (count <= MAX_LISTED) return `${who} ${by(count, 'writes', 'write')} ${list(what.entries)}${to}.`;
     return `Clients send ${spellOut(count)} writes${to}, from ${what.entries[0]} to ${what.entries.at(-1)}.`;
@@ -255,9 +261,9 @@ const en = {
     `${capitalise(servers, count)} ${by(count, 'gets the entries that it', 'get the entries that they')} missed.`,
 
   joinAsLearners: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${by(count, 'joins as a learner: it receives the log, but does', 'join as learners: they receive the log, but do')} not vote yet.`,
-  jointBegins: (outgoing: string, incoming: string) =>
-    `Joint consensus begins. Every decision now needs a majority of the old voters (${outgoing}) and a majority of the new ones (${incoming}).`,
+    `${capitalise(servers, count)} ${by(count, 'joins as a learner, and does', 'join as learners, and do')} not vote yet.`,
+  jointBegins: (outgoing: string[], incoming: string[]) =>
+    `Joint consensus begins. Every decision now needs a majority of the old voters (${list(outgoing)}) and a majority of the new ones (${list(incoming)}).`,
   changed({ added, removed, demoted, hasCaughtUp, wasJoint }: MembershipChange) {
     const clauses = [
       added && removed && `${added.names} ${by(added.count, 'replaces', 'replace')} ${removed.names}`,
@@ -272,6 +278,11 @@ const en = {
     if (wasJoint) return `The new configuration is committed, which ends joint consensus${clauses && `: ${clauses}`}.`;
     return clauses ? `${clauses}.` : 'The new configuration is committed.';
   },
+  countsAtOnce: 'The new configuration takes effect as soon as it is appended.',
+  changeLost: (leader: string) => `The membership change that ${leader} appended is lost.`,
+  commitsOther: (index: number) => `A different entry is committed at index ${index}.`,
+  stillVote: (servers: string, count: number) =>
+    `${capitalise(servers, count)} ${by(count, 'is still a voter', 'are still voters')}.`,
   quorumNow: ({ need, total }: Tally) =>
     total === 1 ? 'One voter is left.' : `A commit now needs ${need} of ${total} voters.`,
 };
@@ -293,7 +304,7 @@ function requestsZh(what: Requests): string {
 function becauseZh(cause: WaitCause): string {
   if (cause.type === 'noLeader') return '没有 Leader';
   if (cause.type === 'tooFewCopies') return `${totalZh(cause.tally)}中只有 ${cause.tally.have} 个保存了副本`;
-  if (cause.type === 'noQuorum') return z`${cause.server} 只能连通 ${outOfZh(cause.tally)}`;
+  if (cause.type === 'noQuorum') return z`${cause.server} 仅能连通 ${outOfZh(cause.tally)}`;
   return z`${cause.server} ${
     {
       down: '已宕机',
@@ -314,6 +325,10 @@ const zh: PostWords = {
       ? `${leadsZh(who)}。`
       : `${leadsZh(who)}，能连通${tally.have === tally.total ? `全部 ${totalZh(tally)}` : ` ${outOfZh(tally)}`}。`,
   leadsEqualLogs: (who, tally) => `${leadsZh(who)}，${totalZh(tally)}的日志现已一致。`,
+  leadsAtTimes: (leader) => z`${leader} 是 Leader，但只有抖动的链路连通时，才能联系到足够的节点。`,
+  noNewLeader: '目前还没有新的 Leader。',
+  noRunningLeader: '目前没有正在运行的 Leader。',
+  stillLoses: (rate) => (rate ? `网络的丢包率仍为 ${rate}。` : '网络仍在丢包。'),
   unavailable: '集群不可用。',
   down: (servers) => z`${servers} 处于宕机状态。`,
   paused: (servers) => z`${servers} 处于暂停状态。`,
@@ -332,6 +347,8 @@ const zh: PostWords = {
   linksCut: (links) => z`链路 ${links.join('、')} 断开。`,
   linksMended: (links) => z`链路 ${links.join('、')} 恢复。`,
   dropped: (count, from, to) => z`${from} 发给 ${to} 的 ${count} 条消息被丢弃。`,
+  clockJumps: (server, time) => z`${server} 的时钟向前跳变了 ${time}。`,
+  jumpDeposes: (leader) => z`时钟跳变导致 ${leader} 退位。`,
   leaderLost: '集群失去了 Leader。',
   keepsQuorum: (leader, tally) =>
     z`Leader ${leader} 仍能连通 ${outOfZh(tally)}，${isMajority(tally) ? '构成多数派' : '足以提交'}。`,
@@ -339,7 +356,7 @@ const zh: PostWords = {
   losesQuorum: (leader, tally) => z`Leader ${leader} 只能连通 ${outOfZh(tally)}，无法提交日志。`,
 
   starts(server, timeout, term, { isPreVote }) {
-    const election = isPreVote ? '发起 PreVote' : `发起任期 ${term} 的选举`;
+    const election = isPreVote ? '发起预投票' : `发起任期 ${term} 的选举`;
     if (timeout.type === 'transfer') return z`${timeout.leader} 把领导权移交给 ${server}，后者${election}。`;
     if (timeout.type === 'noHeartbeat') return z`${server} 收不到 ${timeout.leader} 的心跳，超时后${election}。`;
     return z`${server} ${{ forced: '提前超时，', again: '再次超时，', noLeader: '没等到 Leader 的消息，超时后' }[timeout.type]}${election}。`;
@@ -350,10 +367,10 @@ const zh: PostWords = {
   joinSplitVote: (servers, _, term) => z`${servers} 也超时了。选票被瓜分，任期 ${term} 无人当选。`,
   cannotWin: (tally) => `它只能连通 ${outOfZh(tally)}，无法当选。`,
   refuseVote: ({ candidate, isPreVote, why, voters }) =>
-    z`${whyRefused.zh({ why, voters })}，所以${why === 'logBehind' || isPreVote ? '拒绝' : '忽略'}了 ${candidate} 的${isPreVote ? ' PreVote' : '投票请求'}。`,
+    z`${whyRefused.zh({ why, voters })}，所以${why === 'logBehind' || isPreVote ? '拒绝' : '忽略'}了 ${candidate} 的${isPreVote ? '预投票请求' : '投票请求'}。`,
   loses({ candidate, isPreVote, why, voters }) {
     const own = { noReplies: '没有收到任何响应', tooFewVotes: '得票不够', laterTerm: '得知了更高的任期' };
-    return z`${candidate} ${isPreVote ? '的 PreVote 没有通过' : '落选'}：${isRefusal(why) ? whyRefused.zh({ why, voters }) : own[why]}。`;
+    return z`${candidate} ${isPreVote ? '的预投票没有通过' : '落选'}：${isRefusal(why) ? whyRefused.zh({ why, voters }) : own[why]}。`;
   },
   removedCampaigns: (server) => z`${server} 不知道自己已被移除，又收不到心跳，于是开始请求投票。`,
   transferAborted: (leader) => z`${leader} 中止了领导权移交。`,
@@ -368,7 +385,7 @@ const zh: PostWords = {
     if (count <= MAX_LISTED) return z`${toward('向')} 写入 ${what.entries.join('、')}。`;
     return z`${toward('向')} 发出${requestsZh(what)}。`;
   },
-  mustWait: (_, cause) => `${becauseZh(cause)}，请求只好等待。`,
+  mustWait: (_, cause) => `${becauseZh(cause)}，请求只能等待。`,
   waits: (what, cause, { isStill }) =>
     z`${requestsZh(what)} ${isStill ? '仍' : '还'}在等待${cause ? `：${becauseZh(cause)}` : '响应'}。`,
   answered(what, answer, value) {
@@ -396,9 +413,9 @@ const zh: PostWords = {
       : z`${leader} 的日志里没有这个条目。`,
   overwritesWrites({ leader, servers, writes, count, wasOnMajority, isUncommitted, hasFailed }) {
     const state = [wasOnMajority && '曾复制到多数派', isUncommitted && '并未提交'].filter(Boolean).join('，但');
-    const fate = [state, hasFailed && '以失败告终'].filter(Boolean).join('，');
+    const fate = [state, hasFailed && (isUncommitted ? '因此失败' : '最终失败')].filter(Boolean).join('，');
     return [
-      z`${leader} 的日志里没有 ${writes}，${servers} 上的副本因此被覆盖。`,
+      z`${leader} 的日志里没有 ${writes}，所以 ${servers} 上的副本被覆盖。`,
       fate && `${count > 1 ? '这些' : '这次'}写入${fate}。`,
     ];
   },
@@ -409,9 +426,9 @@ const zh: PostWords = {
   commits: (leader, index) => z`${leader} 收到了足够的确认，提交条目 ${index}。`,
   catchUp: (servers) => z`${servers} 补齐了缺少的条目。`,
 
-  joinAsLearners: (servers) => z`${servers} 以 Learner 身份加入：先接收日志，暂不参与投票。`,
+  joinAsLearners: (servers) => z`${servers} 以 Learner 身份加入，暂不参与投票。`,
   jointBegins: (outgoing, incoming) =>
-    `集群进入联合共识：每个决定都要同时得到旧配置（${outgoing}）和新配置（${incoming}）的多数派同意。`,
+    `集群进入联合共识：每个决定都要同时得到旧配置（${outgoing.join('、')}）和新配置（${incoming.join('、')}）的多数派同意。`,
   changed({ added, removed, demoted, hasCaughtUp, wasJoint }) {
     const clauses = [
       added && removed && z`${added.names} 取代了 ${removed.names}`,
@@ -423,6 +440,10 @@ const zh: PostWords = {
       .join('，');
     return `${wasJoint ? `新配置已提交，联合共识结束${clauses && `：${clauses}`}` : clauses || '新配置已提交'}。`;
   },
+  countsAtOnce: '新配置一追加到日志就生效。',
+  changeLost: (leader) => z`${leader} 追加的成员变更已丢失。`,
+  commitsOther: (index) => `索引 ${index} 处提交的是另一个条目。`,
+  stillVote: (servers) => z`${servers} 仍是投票成员。`,
   quorumNow: ({ need, total }) =>
     total === 1 ? '现在只剩一个投票成员。' : `现在提交需要 ${total} 个投票成员中的 ${need} 个。`,
 };

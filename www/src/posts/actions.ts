@@ -1,5 +1,6 @@
 // Tells the user's faults, repairs, settings and staging moves, and what each means for the cluster at once.
 
+import { exactMs } from '../engine/wording/notation.js';
 import type { RecordedMove } from '../model/directed-move.js';
 import type { Action } from '../model/index.js';
 import { isUp } from '../model/reach/connectivity.js';
@@ -10,6 +11,7 @@ import { describeDirected } from '../narration/moves/staging/describe.js';
 import { describeStep } from '../narration/steps/describe-step.js';
 import { type Draft, groupAdjacent, lastOf, only, sortedIds } from './draft.js';
 import { lastStepOf, type PostMove, withRefusal } from './recorded-moves.js';
+import { describeLoss } from './standing.js';
 
 type Group = [PostMove, ...PostMove[]];
 type StatusChange = Extract<Action, { type: 'crash' | 'restart' | 'pause' | 'resume' }>;
@@ -21,6 +23,8 @@ const isStatusChange = (action: Action | undefined): action is StatusChange =>
 const MERGED: readonly string[] = ['cut', 'mend', 'drop'];
 /** Each setting keeps its own sentence, so only this many share a caption. */
 const MAX_SETTINGS = 3;
+/** A shared caption stands at its last move, so it tells the first one at most this late. */
+const MAX_DELAY_MS = 200;
 const isSetting = ({ type }: Action): boolean => type.startsWith('set') || type.endsWith('Link');
 
 export function tellActions(draft: Draft): void {
@@ -57,6 +61,7 @@ function sharesCaption(draft: Draft, group: readonly PostMove[], next: PostMove)
     !(MERGED.includes(action.type) || (isAtOnce && isSetting(action) && group.length < MAX_SETTINGS))
   )
     return false;
+  if (draft.timeAt(next.step + 1) - draft.timeAt((group[0] ?? previous).step + 1) > MAX_DELAY_MS) return false;
   if ([previous, next].some((move) => withRefusal(draft.run, move).refused)) return false;
   const isBetween = ({ step }: { step: number }): boolean => previous.step < step && step <= next.step;
   const news = ['campaigned', 'elected', 'steppedDown', 'answered', 'snapshotInstalled'] as const;
@@ -75,7 +80,7 @@ function tellGroup(draft: Draft, group: Group, next: PostMove | undefined): void
   if (staged && staged.move.kind !== 'replicate') draft.at(staged.end);
   else if (newObstacle) draft.add('effect', newObstacle !== obstacle && newObstacle);
   else draft.add('effect', describeEffect(draft, group));
-  draft.add('move', ...sentences);
+  draft.add('move', ...sentences, group[0].actions[0]?.type === 'heal' && describeLoss(draft));
 }
 
 function describeGroup(draft: Draft, group: Group): string[] {
@@ -85,6 +90,10 @@ function describeGroup(draft: Draft, group: Group): string[] {
   const now = draft.now();
   if (group.length === 1) {
     const move = withRefusal(run, first);
+    const [action] = actions;
+    // The step's own sentence would also tell the election that the jump starts.
+    if (action?.type === 'jumpClock' && action.ms > 0 && !move.refused)
+      return [words.clockJumps(now.name(action.server), exactMs(action.ms))];
     const narration = draft.narrate(move);
     if (!narration) return [describeStep(run, first.step + 1, t)];
     return [narration.move, ...(move.refused ? only(narration.sentences, ['answer']) : [])];

@@ -1,5 +1,6 @@
 // Collects the sentences of a post by step, and gives those who write them the facts of the whole run.
 
+import { ROLE, STATUS } from '../engine/frame.js';
 import type { Cluster } from '../engine.js';
 import { languageIn, type Strings } from '../i18n/index.js';
 import type { EventView } from '../model/index.js';
@@ -51,6 +52,7 @@ export class Draft {
   readonly t: Strings & Names;
   readonly words: PostWords;
   readonly span: Span;
+  readonly #firstWin: number;
   readonly #milestones: Milestones;
   readonly #lists = new Map<MilestoneType, unknown[]>();
   readonly #events = new Map<EventView['kind'], EventView[]>();
@@ -62,6 +64,20 @@ export class Draft {
     this.words = POST_WORDS[languageIn(t.tag)];
     this.span = span;
     this.#milestones = new Milestones(run);
+    this.#firstWin = this.events('becomeLeader')[0]?.step ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** `t` for the current step. “No leader yet” holds only until the first win. */
+  get #names(): Names {
+    const { t, words } = this;
+    const { header, servers } = this.run.frame();
+    if (header.step < this.#firstWin) return t;
+    const isPaused = servers.some(({ role, status }) => role === ROLE.leader && status === STATUS.paused);
+    return { ...t, moveWords: { ...t.moveWords, noLeader: isPaused ? words.noRunningLeader : words.noNewLeader } };
+  }
+
+  timeAt(step: number): number {
+    return stateAt(this.run, step).frame().header.timeMs;
   }
 
   /** The milestones from the start of the run to the end of the span, without those of Auto traffic. */
@@ -116,16 +132,16 @@ export class Draft {
 
   /** It is valid until the run moves. */
   now(move: UserMove = { step: this.run.frame().header.step, actions: [] }): Situation {
-    return new Situation(this.run, move, this.t, NO_ADVICE);
+    return new Situation(this.run, move, this.#names, NO_ADVICE);
   }
 
   narrate(move: UserMove): Narration | null {
-    return narrate(this.run, move, this.t, NO_ADVICE);
+    return narrate(this.run, move, this.#names, NO_ADVICE);
   }
 
   /** The sentences on some topics about the cluster, and about what has happened to it after the step `since`. */
   describe(topics: readonly NarrationTopic[], since = this.run.frame().header.step): string[] {
-    return only(describeCluster(this.run, this.t, { ...NO_ADVICE, since }).sentences, topics);
+    return only(describeCluster(this.run, this.#names, { ...NO_ADVICE, since }).sentences, topics);
   }
 
   /** Bisects for the step at which `read` begins to return what it does at `end`. Goes there, and returns that step. */

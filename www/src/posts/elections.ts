@@ -9,7 +9,7 @@ import type { Situation } from '../narration/moves/situation.js';
 import { directedWords } from '../narration/moves/staging/describe.js';
 import type { Timeout } from '../narration/post-strings.js';
 import { type Campaign, campaignsOf } from './campaigns.js';
-import { type Draft, sortedIds, type Topic } from './draft.js';
+import { type Draft, type EventOf, sortedIds, type Topic } from './draft.js';
 
 /** Sentences that are only written if their step is selected. */
 interface Planned {
@@ -160,7 +160,13 @@ class ElectionPlan {
     const isHandedOver =
       cause.type === 'transfer' && this.#draft.milestones('elected').some((one) => one.term === term + 1);
     if (isHandedOver) return;
-    const write = (now: Situation) => [now.words.stepsDown(now.name(server), cause, (id) => now.name(id))];
+    const write = (now: Situation) =>
+      this.#lastJump(server, step) === step
+        ? [this.#draft.words.jumpDeposes(now.name(server))]
+        : [
+            now.words.stepsDown(now.name(server), cause, (id) => now.name(id)),
+            now.network.leaders.length === 0 && now.words.noLeader,
+          ];
     this.#planned.push({ step, topic: 'stepDown', write });
   }
 
@@ -195,7 +201,14 @@ class ElectionPlan {
     return isNew || this.#isForced(campaign);
   }
 
-  #isForced({ step }: Campaign): boolean {
+  /** The last step up to `until` at which a server's clock jumped forward, or 0. */
+  #lastJump(server: number, until: number): number {
+    const isJump = ({ data }: EventOf<'acted'>) => data.type === 'jumpClock' && data.server === server && data.ms > 0;
+    return this.#draft.events('acted').findLast((one) => one.step <= until && isJump(one))?.step ?? 0;
+  }
+
+  #isForced({ step, server }: Campaign): boolean {
+    if (this.#lastJump(server, step) === step) return true;
     return this.#draft.span.moves.some((move) => move.step === step - 1 && move.actions[0]?.type === 'timeout');
   }
 
@@ -215,8 +228,12 @@ class ElectionPlan {
     if (this.#isForced(campaign)) return { type: 'forced' };
     const former = this.#formerLeader(campaign);
     if (former !== undefined) return { type: 'transfer', leader: now.name(former) };
-    const before = stateAt(run, campaign.step - 1).frame().servers[campaign.server - 1];
-    if (before?.leader) return { type: 'noHeartbeat', leader: now.name(before.leader) };
+    const { step, server } = campaign;
+    const state = stateAt(run, step - 1);
+    const [reset] = state.lastEvents({ server, kinds: ['appendAccepted', 'appendRejected', 'electionTimeout'] });
+    if (this.#lastJump(server, step) > (reset?.step ?? 0)) return { type: 'forced' };
+    const before = state.frame().servers[server - 1];
+    if (before?.leader && before.leader !== server) return { type: 'noHeartbeat', leader: now.name(before.leader) };
     return { type: before && isCandidate(before) ? 'again' : 'noLeader' };
   }
 

@@ -3,6 +3,7 @@
 import { expect } from 'vitest';
 import { type Action, type Cluster, RaftError, STATUS } from '../engine.js';
 import { Random } from '../exercises/random.js';
+import { leaderOf } from '../model/index.js';
 import { randomSandboxAction } from '../testing/random-actions.js';
 import { testSample } from '../testing/sample.js';
 import { captionsOf, stage } from '../testing/staged-posts.js';
@@ -16,14 +17,27 @@ const OUTCOMES: Record<string, string> = { confirmed: 'ok', refused: 'fail', fai
 const numbersIn = (text = ''): number[] =>
   /ive servers/.test(text) ? [1, 2, 3, 4, 5] : (text.match(/\d+/g)?.map(Number) ?? []);
 
+/** A leader that is cut off accepts a change. The others elect a leader that lacks it. */
+function loseChange(run: Cluster, random: Random): void {
+  const server = leaderOf(run.frame())?.id;
+  if (!server) return;
+  const others = [1, 2, 3, 4, 5].filter((id) => id !== server);
+  run.partition([[server], others]);
+  run.changeMembership(random.chance(0.5) ? { remove: random.pick(others) } : { addLearner: 6 }, { server });
+  run.advance(1_500);
+  run.heal();
+  run.advance(200);
+}
+
 /** The values of the writes are 1, 2, 3 and so on. Every fourth run lacks a safety rule. */
 async function burstyRun(seed: number): Promise<Cluster> {
   const run = await stage({ seed, preset: seed % 3 ? 'paper' : 'production', lines: 'play 1' });
   const random = new Random(seed);
+  if (seed % 7 < 3) loseChange(run, random);
   if (seed % 4 === 0) run.act({ type: 'setRule', rule: 'electionRestriction', on: false });
   let writes = 0;
   for (let burst = 0; burst < 6; burst++) {
-    const kind = random.pick(['write', 'write', 'status', 'status', 'partition', 'heal'] as const);
+    const kind = random.pick(['write', 'write', 'status', 'status', 'partition', 'heal', 'jump'] as const);
     const target = random.chance(0.4) && { server: random.between(1, 5) };
     for (
       let left = kind === 'write' ? random.between(1, 4) : kind === 'status' ? random.between(1, 3) : 1;
@@ -37,8 +51,9 @@ async function burstyRun(seed: number): Promise<Cluster> {
         status: () => ({ type: run.inspect(server).status === 'up' ? 'crash' : 'restart', server }),
         partition: () => ({ type: 'partition', groups: [side, [1, 2, 3, 4, 5].filter((id) => !side.includes(id))] }),
         heal: () => ({ type: 'heal' }),
+        jump: () => ({ type: 'jumpClock', server, ms: random.pick([140, 200, 1_000]) }),
       };
-      run.act(actions[kind]());
+      if (kind !== 'jump' || run.inspect(server).status === 'up') run.act(actions[kind]());
       if (random.chance(0.5)) run.advance(random.between(1, 60));
     }
     run.advance(random.pick([5, 100, 600]));
@@ -60,6 +75,7 @@ function check(run: Cluster, text: string): string[] {
   const outcomeOf = (value: number) => run.history({ limit: 100 }).find((one) => one.client === `c${value}`)?.outcome;
   const has = (id: number, value: number) =>
     run.log(id).entries.some((one) => numbersIn(one.text.split('x')[1])[0] === value);
+  const entriesOf = (id: number) => run.log(id).entries.map(({ index, term, text }) => ({ index, term, text }));
 
   for (const [, servers, verb] of all(`${SERVERS} (crash|restart|is down|are down)`))
     for (const id of numbersIn(servers)) {
@@ -67,7 +83,7 @@ function check(run: Cluster, text: string): string[] {
       if (verb === 'crash') told.push(`crash ${id}`);
     }
   for (const match of all(
-    `${WRITES} (?:is |are |gets? )?(confirmed|refused|fail|no answer)\\w*\\.(?: (\\d) of 5 servers ha\\w+ (?:them|a copy))?`,
+    `${WRITES} (?:is |are |gets? )?(confirmed|refused|fail|no answer)\\w*\\.(?: (\\d) of 5 (?:servers|voters) ha\\w+ (?:them|a copy))?`,
   )) {
     const values = valuesOf(match);
     for (const value of values) expect(outcomeOf(value), text).toBe(OUTCOMES[match[5] ?? '']);
@@ -98,9 +114,15 @@ function check(run: Cluster, text: string): string[] {
     expect(heard?.data, text).toMatchObject({ leader: Number(leader) });
     expect((timeout?.timeMs ?? 0) - (heard?.timeMs ?? 0), text).toBeGreaterThan(100);
   }
-  if (text.includes('same log'))
-    for (const id of [2, 3, 4, 5])
-      expect(run.frame().servers[id - 1]?.lastIndex, text).toBe(run.frame().servers[0]?.lastIndex);
+  if (text.includes('same log')) for (const id of [2, 3, 4, 5]) expect(entriesOf(id), text).toEqual(entriesOf(1));
+  for (const match of all(`${WRITES} (?:is|are) (?:still )?waiting, because only (\\d) of 5`))
+    for (const value of valuesOf(match))
+      expect([1, 2, 3, 4, 5].filter((id) => has(id, value)).length, text).toBe(Number(match[5]));
+  for (const [, id] of all('S(\\d)’s clock jumps'))
+    expect(all(`S${id} [a-z ,]*times out`).length, text).toBeLessThan(2);
+  // No change of membership succeeds in these runs.
+  expect(text).not.toMatch(/joins|is removed/);
+  if (/membership change .* is lost/.test(text)) told.push('lost change');
   if (/guarantee is broken|lost: |lacks? (a )?confirmed/.test(text)) told.push('violation');
   return told;
 }
@@ -116,12 +138,14 @@ testSample(SEEDS)(
       .flatMap(({ outcome, client }) => (outcome && outcome !== 'ok' ? `failure ${client.slice(1)}` : []));
     const violations = run.frame().header.violations > 0 ? ['violation'] : [];
     const wins = run.lastEvents({ kinds: ['becomeLeader'], limit: 100 }).map(({ term }) => `no winner ${term}`);
+    const hasChange = run.lastEvents({ kinds: ['configurationChanged'] }).length > 0;
     const told = captions.flatMap(({ step = 0, text }) => {
       run.seek(step);
       return check(run, text);
     });
     expect(told.filter((one) => one.startsWith('crash')).sort()).toEqual(crashes.sort());
     expect(told).toEqual(expect.arrayContaining([...(told.includes('failure *') ? [] : failures), ...violations]));
+    expect(told.includes('lost change')).toBe(hasChange);
     expect(told.filter((one) => wins.includes(one))).toEqual([]);
   },
 );

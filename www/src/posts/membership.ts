@@ -19,6 +19,7 @@ import { type PostMove, withRefusal } from './recorded-moves.js';
 /** A request that the leader has accepted. */
 interface Change {
   move: PostMove;
+  leader: number;
   before: Configuration;
   entry: StoredConfiguration;
 }
@@ -28,23 +29,21 @@ export function tellMembership(draft: Draft): void {
   for (const move of draft.span.moves.filter(({ actions }) => actions[0]?.type === 'changeMembership')) {
     const event = draft.events('configurationChanged').find(({ step }) => step === move.step + 1);
     const entry = event && entryOf(draft, event);
-    if (!entry) tellRequest(draft, move);
-    else
-      changes.push({
-        move,
-        entry,
-        before: configurationBefore(stateAt(draft.run, event.step), event.server ?? 0, entry.index),
-      });
+    const leader = event?.server ?? 0;
+    const before = entry && configurationBefore(stateAt(draft.run, move.step + 1), leader, entry.index);
+    if (entry && before) changes.push({ move, leader, entry, before });
+    else tellRequest(draft, move);
   }
+  const joinsAtOnce = (change: Change): boolean => newLearners(change).length > 0 && isPrompt(draft, change);
   const joinsNext = (group: Change[], next: Change): boolean => {
     const step = (group.at(-1)?.move.step ?? 0) + 1;
     const isNext = draft.beforeNextMove(step) === next.move.step;
     const isQuiet = !draft.steps().some((one) => step <= one && one <= next.move.step);
-    return isNext && isQuiet && [...group, next].every((one) => newLearners(one).length > 0);
+    return isNext && isQuiet && [...group, next].every(joinsAtOnce);
   };
   for (const group of groupAdjacent(changes, joinsNext)) {
     const learners = lastOf(group).entry.learners.filter((id) => group.some((one) => newLearners(one).includes(id)));
-    if (learners.length === 0) tellChange(draft, group[0]);
+    if (!joinsAtOnce(group[0])) tellChange(draft, group[0]);
     else {
       const now = draft.at(lastOf(group).move.step + 1);
       draft.add('move', draft.words.joinAsLearners(now.names(learners), learners.length));
@@ -69,25 +68,55 @@ function tellRequest(draft: Draft, move: PostMove): void {
   draft.add('move', narration?.move, ...only(narration?.sentences, ['answer']));
 }
 
-/** A request adds nothing to its result, unless that comes after the next move, or never. */
+/** A request adds nothing to a prompt result, unless the new voters confirm a client's request before that. */
 function tellChange(draft: Draft, change: Change): void {
-  const { move, entry } = change;
+  const { words } = draft;
+  const { move, entry, before } = change;
   const step = move.step + 1;
   const committedAt = commitStepOf(draft, change);
-  if (isJoint(entry)) {
-    const now = draft.at(step);
-    draft.add('move', draft.words.jointBegins(now.names(entry.votersOutgoing), now.names(entry.voters)));
-  } else if (
-    committedAt === undefined ||
-    committedAt > draft.beforeNextMove(step) ||
-    hasNewLeader(draft, step, committedAt)
-  )
-    tellRequest(draft, move);
-  if (committedAt !== undefined) draft.add('membership', ...describeResult(draft, draft.at(committedAt), change));
+  const now = draft.at(step);
+  const tally = now.network.tally([], { ...entry, votersOutgoing: [] });
+  const quorum = before.voters.length !== entry.voters.length && words.quorumNow(tally);
+  const names = (ids: readonly number[]): string[] => ids.map((id) => now.name(id));
+  if (isJoint(entry)) draft.add('move', words.jointBegins(names(entry.votersOutgoing), names(entry.voters)));
+  const answer = draft.milestones('answered').find((one) => one.step >= step && one.answer === 'confirmed');
+  const isUsedEarly =
+    quorum && !isJoint(entry) && answer?.server === change.leader && answer.step < (committedAt ?? draft.span.end + 1);
+  if (isUsedEarly || !(isJoint(entry) || isPrompt(draft, change))) tellRequest(draft, move);
+  if (isUsedEarly) draft.add('move', words.countsAtOnce, quorum);
+  if (committedAt === undefined) tellLoss(draft, change);
+  else draft.add('membership', describeResult(draft, draft.at(committedAt), change), !isUsedEarly && quorum);
 }
 
-const hasNewLeader = (draft: Draft, from: number, to: number): boolean =>
-  draft.milestones('elected').some(({ step }) => from < step && step <= to);
+/** Whether a change is committed before the next move and the next leader. */
+function isPrompt(draft: Draft, change: Change): boolean {
+  const [from, to] = [change.move.step + 1, commitStepOf(draft, change) ?? Number.POSITIVE_INFINITY];
+  return to <= draft.beforeNextMove(from) && !draft.milestones('elected').some(({ step }) => from < step && step <= to);
+}
+
+/** A change is lost once another entry is committed at its index, or its last copy is overwritten. */
+function tellLoss(draft: Draft, { move, leader, entry, before }: Change): void {
+  const { run, words } = draft;
+  if (commitOf(draft, entry)) return;
+  const [other] = commitsAt(draft, entry.index);
+  const ids = run.frame().servers.map(({ id }) => id);
+  const isGone = (step: number): boolean => ids.every((id) => logHas(stateAt(run, step), id, entry) === false);
+  const loss = other ?? draft.events('entriesTruncated').find(({ step }) => step > move.step && isGone(step));
+  if (!loss) return;
+  const now = draft.at(Math.max(loss.step, move.step + 1));
+  const kept = now.network.voters.filter(({ id }) => before.voters.includes(id) && !entry.voters.includes(id));
+  draft.add('membership', other && words.commitsOther(entry.index), words.changeLost(now.name(leader)));
+  draft.add('membership', kept.length > 0 && words.stillVote(now.names(kept), kept.length));
+}
+
+const commitsAt = (draft: Draft, index: number): EventOf<'commitAdvanced'>[] =>
+  draft.events('commitAdvanced').filter(({ data }) => data.from < index && index <= data.to);
+
+/** The first server to commit an entry may compact it in the same step. */
+const commitOf = (draft: Draft, entry: StoredConfiguration): EventOf<'commitAdvanced'> | undefined =>
+  commitsAt(draft, entry.index).find(
+    ({ step, server }, i) => logHas(stateAt(draft.run, step), server ?? 0, entry) ?? i === 0,
+  );
 
 /** The step at which the change is committed. For a joint change, that is the entry that ends it. */
 function commitStepOf(draft: Draft, { move, entry }: Change): number | undefined {
@@ -97,14 +126,14 @@ function commitStepOf(draft: Draft, { move, entry }: Change): number | undefined
   const [end] = ends;
   const last = isJoint(entry) ? end && entryOf(draft, end) : entry;
   if (!last || `${last.voters}` !== `${entry.voters}`) return undefined;
-  const commit = draft.events('commitAdvanced').find(({ step, data }) => step > move.step && data.to >= last.index);
-  return commit && logHas(stateAt(draft.run, commit.step), commit.server ?? 0, last) !== false
-    ? commit.step
-    : undefined;
+  return commitOf(draft, entry) && commitOf(draft, last)?.step;
 }
 
-function describeResult(draft: Draft, now: Situation, { before, entry }: Change): (string | false)[] {
+function describeResult(draft: Draft, now: Situation, change: Change): string {
   const { words } = draft;
+  const { before, entry } = change;
+  const learners = newLearners(change);
+  if (learners.length > 0) return words.joinAsLearners(now.names(learners), learners.length);
   const after = { ...entry, votersOutgoing: [] };
   const named = (ids: readonly number[]) => (ids.length > 0 ? { names: now.names(ids), count: ids.length } : undefined);
   const added = after.voters.filter((id) => !before.voters.includes(id));
@@ -112,15 +141,11 @@ function describeResult(draft: Draft, now: Situation, { before, entry }: Change)
   const demoted = before.voters.filter((id) => after.learners.includes(id));
   const hasCaughtUp =
     !isJoint(entry) && added.every((id) => before.learners.includes(id)) && isRuleOn(draft.run, 'catchUpBeforeVote');
-  const tally = now.network.tally([], after);
-  return [
-    words.changed({
-      added: named(added),
-      removed: named(removed),
-      demoted: named(demoted),
-      hasCaughtUp,
-      wasJoint: isJoint(entry),
-    }),
-    before.voters.length !== after.voters.length && words.quorumNow(tally),
-  ];
+  return words.changed({
+    added: named(added),
+    removed: named(removed),
+    demoted: named(demoted),
+    hasCaughtUp,
+    wasJoint: isJoint(entry),
+  });
 }

@@ -48,12 +48,13 @@ export function requestSeries(draft: Draft): Series[] {
         (times.get(answer.step) ?? 0) - (times.get(step) ?? 0) <= PROMPT_MS &&
         leadershipAt(answer.step) === leadershipAt(step);
       const server = answer?.server ?? draft.milestones('appended').find((one) => one.call === call)?.server;
-      // A write between two reads may make only the second one stale.
+      // A write between two reads may make only the second one stale. A violation is told after the read that causes it.
       const read = !isWrite(call) && [
         call.key,
         answer?.value,
         answer?.path,
         answers.findLast((one) => one.step <= step && isWrite(one.call))?.step,
+        draft.milestones('violation').findLast((one) => one.step < (answer?.step ?? 0))?.step,
       ];
       const fate = JSON.stringify([
         action.type,

@@ -3,7 +3,6 @@
 import { ROLE, STATUS } from '../engine/frame.js';
 import { type Call, isWrite } from '../model/milestones/index.js';
 import { isUp } from '../model/reach/connectivity.js';
-import { stateAt } from '../model/step-events.js';
 import { requestsOf } from '../narration/moves/requests.js';
 import type { Situation } from '../narration/moves/situation.js';
 import { copiesOf, describeOutlook, isOverwritten } from '../narration/moves/writes.js';
@@ -17,8 +16,11 @@ import { isRequest, type PostRequest, PROMPT_MS, requestSeries, type Series } fr
 const LASTING: readonly WaitCause['type'][] = ['noQuorum', 'paused', 'down'];
 
 export function tellRequests(draft: Draft, told: ToldWrites): void {
-  for (const series of requestSeries(draft)) {
-    const isWaitTold = tellCall(draft, series) || tellWait(draft, series);
+  const all = requestSeries(draft);
+  const routine = all.filter(([one]) => one.isPrompt && isWrite(one.call) && one.answer?.answer === 'confirmed');
+  for (const series of all) {
+    const isRepeated = series.length > 1 || (routine.length > 1 && routine.includes(series));
+    const isWaitTold = tellCall(draft, series, { isRepeated }) || tellWait(draft, series);
     const [first, ...others] = series.filter(({ answer, call }) => answer && !told.failed.has(call));
     if (first) tellAnswer(draft, [first, ...others], { isWaitTold });
   }
@@ -41,7 +43,7 @@ export function describeWaiting(draft: Draft, all: readonly Series[]): string[] 
     if (last.answer || lastStepOf(last.move) === step) return [];
     const now = draft.now(last.alone);
     if (requestsOf(now, last.alone).some(({ call }) => isOverwritten(now, call))) return [];
-    return draft.words.waits(nameRequests(now, series), waitCause(now, last), { isStill: true });
+    return draft.words.waits(nameRequests(now, series), sharedCause(draft, series), { isStill: true });
   });
 }
 
@@ -52,16 +54,17 @@ function nameRequests(now: Situation, requests: readonly [{ call: Call }, ...{ c
   return { kind: 'write', entries: requests.map((one) => now.entries([one.call])), count: requests.length };
 }
 
-/** Returns whether it has said why the requests wait. A series that is answered promptly needs only the caption of its answers. */
-function tellCall(draft: Draft, series: Series): boolean {
+/** Returns whether it has said why the requests wait. Repeated requests that are answered promptly need only the caption of their answers. */
+function tellCall(draft: Draft, series: Series, { isRepeated }: { isRepeated: boolean }): boolean {
   const last = lastOf(series);
   const step = lastStepOf(last.move);
   const now = draft.at(step, last.alone);
   const target = targetOf(now, last);
   const isAnswered = last.answer !== undefined && last.answer.step <= step;
-  if (!target && (isAnswered || (series.length > 1 && last.isPrompt))) return false;
+  const isAnswerNext = series.every(({ answer }) => answer && answer.step <= draft.beforeNextMove(step));
+  if (!target && (isAnswered || (isRepeated && last.isPrompt && isAnswerNext))) return false;
   draft.add('move', draft.words.asks(nameRequests(now, series), target));
-  const cause = !last.isPrompt && !isAnswered && waitCause(now, last);
+  const cause = !last.isPrompt && !isAnswered && sharedCause(draft, series);
   if (!cause || !LASTING.includes(cause.type)) return false;
   // It must follow its own request, also if one press makes two.
   draft.add('move', draft.words.mustWait(nameRequests(now, series), cause));
@@ -86,18 +89,24 @@ function tellWait(draft: Draft, series: Series): boolean {
   const until = next?.step ?? span.end;
   const answered = last.answer?.step ?? Number.POSITIVE_INFINITY;
   if (last.isPrompt || (!next && answered > until)) return false;
-  const timeAt = (step: number): number => stateAt(run, step).frame().header.timeMs;
+  const sentMs = draft.timeAt(start);
   // Just before an answer, the cause of the delay is already gone.
-  const probe = answered > until ? until : Math.min(answered - 1, run.stepAt((timeAt(start) + timeAt(answered)) / 2));
+  const probe = answered > until ? until : Math.min(answered - 1, run.stepAt((sentMs + draft.timeAt(answered)) / 2));
   if (probe <= start) return false;
-  const readCause = (): WaitCause | undefined => waitCause(draft.now(last.alone), last);
+  const readCause = (): WaitCause | undefined => sharedCause(draft, series);
   draft.seekFirstLike(start + 1, probe, readCause);
   const cause = readCause();
   const isJustSent =
-    cause?.type === 'tooFewCopies' && cause.tally.have <= 1 && timeAt(probe) - timeAt(start) <= PROMPT_MS;
+    cause?.type === 'tooFewCopies' && cause.tally.have <= 1 && draft.timeAt(probe) - sentMs <= PROMPT_MS;
   if (!cause || isJustSent) return false;
   draft.add('request', draft.words.waits(nameRequests(draft.now(), series), cause, { isStill: false }));
   return true;
+}
+
+/** The cause for which both the first and the last request wait, and so those between them. */
+function sharedCause(draft: Draft, series: Series): WaitCause | undefined {
+  const [first, last] = [series[0], lastOf(series)].map((one) => waitCause(draft.now(one.alone), one));
+  return JSON.stringify(first) === JSON.stringify(last) ? last : undefined;
 }
 
 /** `undefined` if the state does not show why. `now` must be about the request's move. */

@@ -1,15 +1,19 @@
 // Says how things stand, in the first caption of a post and in the last.
 
 import { ROLE, STATUS } from '../engine/frame.js';
+import { percent } from '../engine/wording/notation.js';
 import type { FrameServer } from '../model/index.js';
-import { compareLogs, isCandidate, isUp } from '../model/reach/connectivity.js';
+import { Connectivity, compareLogs, isCandidate, isUp, quorumRulesOf } from '../model/reach/connectivity.js';
+import { LinkHistory } from '../model/reach/link-history.js';
+import { lossChanges } from '../model/reach/total-loss.js';
+import { qualityOf, usualQuality } from '../model/stage-facts.js';
 import { stateAt } from '../model/step-events.js';
 import { findObstacle } from '../narration/moves/cluster.js';
 import { describeUnreached } from '../narration/moves/links.js';
 import { describeMembership } from '../narration/moves/membership.js';
 import type { Situation } from '../narration/moves/situation.js';
 import { pictureKey } from '../state/story/story-pictures.js';
-import type { Draft } from './draft.js';
+import type { Draft, Topic } from './draft.js';
 import { requestSeries } from './request-series.js';
 import { describeWaiting } from './requests.js';
 
@@ -32,20 +36,23 @@ export function tellEnding(draft: Draft): void {
   const { span, words } = draft;
   const series = requestSeries(draft);
   const [last = span.start, previous = span.start] = draft.steps().reverse();
+  const wasUnsafe = draft.milestones('violation').length > 0 && words.wasUnsafe;
   if (last >= span.end) {
     // What the last caption has just brought about needs no second mention.
     const earlier = troubled(draft.at(previous)).map(({ id }) => id);
+    const loss = describeLoss(draft);
     const now = draft.at(span.end);
-    const isStateTold = (['effect', 'election', 'state'] as const).some((topic) => draft.steps(topic).includes(last));
-    const leadership = isStateTold ? [] : describeLeadership(draft, now, []);
+    const tells = (topic: Topic): boolean => draft.steps(topic).includes(last);
+    const describe = tells('election') ? describeVacancy : describeLeadership;
+    const leadership = tells('effect') || tells('state') ? [] : describe(draft, now, []);
     const problems = describeProblems(
       draft,
       now,
       now.network.members.filter(({ id }) => earlier.includes(id)),
     );
-    const isWaitTold =
-      draft.steps('request').includes(last) && !draft.milestones('answered').some(({ step }) => step === last);
+    const isWaitTold = tells('request') && !draft.milestones('answered').some(({ step }) => step === last);
     draft.add('state', ...leadership, ...problems, ...(isWaitTold ? [] : describeWaiting(draft, series)));
+    draft.add('state', loss === describeLoss(draft) && loss, !tells('violation') && wasUnsafe);
     return;
   }
   const lagged = serversThatLagged(draft);
@@ -54,9 +61,10 @@ export function tellEnding(draft: Draft): void {
     return [
       ...describeLeadership(draft, now, lagged),
       ...describeProblems(draft, now, now.network.members),
+      !findObstacle(now) && describeLoss(draft),
       ...describeMembership(now, { isBlocked: true }).map(({ text }) => text),
       ...describeWaiting(draft, series),
-      draft.milestones('violation').length > 0 && words.wasUnsafe,
+      wasUnsafe,
     ];
   };
   // A server that keeps losing pre-votes repeats the same picture, so the search starts at its last one.
@@ -85,10 +93,38 @@ function serversThatLagged(draft: Draft): number[] {
   return [...lacking, ...truncated];
 }
 
+/** Healing the network leaves its loss rates as they are. */
+export function describeLoss(draft: Draft): string | false {
+  const { run, words } = draft;
+  const { step, servers } = run.frame().header;
+  const links = new LinkHistory().at(step, servers, lossChanges(run), usualQuality(run.experiment.cluster.network));
+  const ids = draft.now().network.members.map(({ id }) => id);
+  const rates = ids.flatMap((a) => ids.flatMap((b) => (a === b ? [] : qualityOf(links, a, b).lossPermille)));
+  const worst = Math.max(...rates);
+  return worst > 0 && words.stillLoses(rates.every((rate) => rate === worst) ? percent(worst) : undefined);
+}
+
+/** Says that no leader can commit at this step, if that is so. */
+function describeVacancy({ words }: Draft, now: Situation): Sentences {
+  const { network, run } = now;
+  const [former] = network.leaders;
+  const obstacle = findObstacle(now);
+  if (obstacle) return [words.unavailable, obstacle];
+  if (!former) return [now.words.noLeader];
+  if (network.leader || network.hasQuorum(former)) return [];
+  const carries = (a: number, b: number): boolean => network.carries(a, b) || !!run.frame().link(a, b)?.flapping;
+  const { leader } = new Connectivity(run, { ...quorumRulesOf(run), carries, comparesTerms: true });
+  return [leader ? words.leadsAtTimes(now.name(leader)) : now.words.withoutMajority(now.name(former))];
+}
+
 function describeLeadership(draft: Draft, now: Situation, lagged: readonly number[]): Sentences {
   const { words, span } = draft;
   const { leader, members } = now.network;
-  if (!leader) return [findObstacle(now) && words.unavailable, ...draft.describe(['obstacle', 'leader'])];
+  if (!leader) {
+    const vacancy = describeVacancy(draft, now);
+    const hasMore = vacancy.length === 0 || members.some((one) => isCandidate(one) && now.network.hasQuorum(one));
+    return [...vacancy, ...(hasMore ? draft.describe(['leader']) : [])];
+  }
   const isStill = span.moves.length > 0 && !draft.milestones('elected').some(({ step }) => step > span.start);
   const leads = { leader: now.name(leader), term: leader.term, isStill };
   const tally = now.network.reachOf(leader);

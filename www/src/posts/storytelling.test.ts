@@ -64,15 +64,14 @@ test('a change of membership is told by its stages, and a lasting state once', a
   const texts = await textsOf({ servers: 3, lines: `${SNAPSHOT}; ${changes}` });
   expect(texts.slice(texts.findIndex((text) => text.includes('learner')))).toMatchInlineSnapshot(`
     [
-      "S4 joins as a learner: it receives the log, but does not vote yet.",
+      "S4 joins as a learner, and does not vote yet.",
       "S4 has caught up, and becomes a voter. A commit now needs 3 of 4 voters.",
       "S1 is removed from the cluster. A commit now needs 2 of 3 voters.",
       "S1 does not know that it was removed. It gets no more heartbeats, so it asks for votes.",
-      "S5 and S6 join as learners: they receive the log, but do not vote yet.",
+      "S5 and S6 join as learners, and do not vote yet.",
       "Joint consensus begins. Every decision now needs a majority of the old voters (S2, S3 and S4) and a majority of the new ones (S2, S4, S5 and S6).",
       "The new configuration is committed, which ends joint consensus: S5 and S6 replace S3. A commit now needs 3 of 4 voters.",
       "S3 does not know that it was removed. It gets no more heartbeats, so it asks for votes.",
-      "A client writes x = 5.",
       "The write x = 5 is confirmed. All four voters have a copy.",
       "S2 still leads in term 1, and all four voters now have the same log.",
     ]

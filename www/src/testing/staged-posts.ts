@@ -5,6 +5,7 @@ import type { Cluster } from '../engine.js';
 import { type Language, loadStrings } from '../i18n/index.js';
 import { leaderOf } from '../model/index.js';
 import type { Preset } from '../model/presets.js';
+import { isCandidate } from '../model/reach/connectivity.js';
 import { direct } from '../moves/staging/direct.js';
 import type { Caption } from '../posts/annotations.js';
 import { annotateRun } from '../posts/auto-captions.js';
@@ -15,14 +16,17 @@ export interface Staging {
   servers?: number;
   seed?: number;
   preset?: Preset;
+  /** The step at which the moves begin. By default, they begin after 500 ms. */
+  step?: number;
   /** Moves such as `crash 3; write; play 100`. A number is a server, or milliseconds. With seed 1, S2 leads at first. */
   lines: string;
 }
 
-export async function stage({ servers = 5, seed = 1, preset = 'paper', lines }: Staging): Promise<Cluster> {
+export async function stage({ servers = 5, seed = 1, preset = 'paper', step, lines }: Staging): Promise<Cluster> {
   const run = await openCluster({ servers, seed, preset });
   onTestFinished(() => run.dispose());
-  run.advance(500);
+  if (step === undefined) run.advance(500);
+  else while (run.frame().header.step < step) run.step();
   for (const [word = '', ...numbers] of lines.split('; ').map((line) => line.split(' ')))
     act(run, word, numbers.map(Number));
   return run;
@@ -44,6 +48,12 @@ function act(run: Cluster, word: string, ids: number[]): void {
   else if (word === 'heal') run.act({ type: 'heal' });
   else if (word === 'snapshot') for (const id of ids) run.act({ type: 'snapshot', server: id });
   else if (word === 'remove') run.act({ type: 'changeMembership', remove: server });
+  else if (word === 'learner') run.act({ type: 'changeMembership', addLearner: server });
+  else if (word === 'jump') run.act({ type: 'jumpClock', server, ms: other });
+  else if (word === 'flap') run.act({ type: 'flap', a: server, b: other, upMs: 100, downMs: 100 });
+  else if (word === 'loseHalf') run.act({ type: 'setLoss', permille: 500 });
+  else if (word === 'noReadIndex') run.act({ type: 'setRule', rule: 'readIndex', on: false });
+  else if (word === 'nextCandidate') while (!run.frame().servers.some(isCandidate)) run.step();
   else if (word === 'unstick') run.act({ type: 'setRule', rule: 'voteStickiness', on: false });
   else if (word === 'slowDisks') for (const id of ids) run.act({ type: 'setDiskLatency', server: id, ms: 500 });
   else if (word === 'add' || word === 'voters') {

@@ -17,7 +17,7 @@ export function totalLossAt(run: Run, step: number): (from: number, to: number) 
   return (from, to) => from !== to && qualityOf(links, from, to).lossPermille >= TOTAL_LOSS;
 }
 
-function lossChanges(run: Run): Marker[] {
+export function lossChanges(run: Run): Marker[] {
   const { branch, headStep, events } = run.frame().header;
   const known = searches.get(run);
   if (known?.branch === branch && known.headStep === headStep) return known.changes;

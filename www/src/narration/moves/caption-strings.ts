@@ -49,9 +49,12 @@ export const CAPTION_WORDS: Record<Language, Partial<typeof en>> = {
       tally.have === tally.total && tally.total > 2
         ? `All ${spellOut(tally.total)} ${NOUNS[tally.of]}s have a copy.`
         : copies.en(tally),
+    hadNoLeader: 'No leader was running.',
+    sendsSnapshot: (server, leader) =>
+      `${leader} has compacted entries that ${server} has not confirmed, so it sends its snapshot.`,
     // These follow the sentence about the win.
-    newLeaderWith: (_, entry) => `Its log has the confirmed write ${entry}.`,
-    newLeaderAfterDelete: (_, key) => `Its log has the confirmed deletion of ${key}.`,
+    newLeaderWith: (server, entry) => `${server}’s log has the confirmed write ${entry}.`,
+    newLeaderAfterDelete: (server, key) => `${server}’s log has the confirmed deletion of ${key}.`,
     newLeaderWithout: (server, entries, count) =>
       `${server} lacks ${count === 1 ? 'a confirmed write' : 'confirmed writes'}: ${entries}.`,
     unreached: (servers, leader) => `${leader} cannot reach ${servers}.`,
@@ -83,8 +86,10 @@ export const CAPTION_WORDS: Record<Language, Partial<typeof en>> = {
     },
     copies: (tally) =>
       tally.have === tally.total && tally.total > 2 ? `${totalZh(tally)}都保存了副本。` : copies.zh(tally),
-    newLeaderWith: (_, entry) => z`已确认的写入 ${entry} 就在它的日志里。`,
-    newLeaderAfterDelete: (_, key) => z`对 ${key} 的删除已经确认，也在它的日志里。`,
+    hadNoLeader: '当时没有正在运行的 Leader。',
+    sendsSnapshot: (server, leader) => z`${server} 尚未确认的条目已被压缩，所以 ${leader} 改发快照。`,
+    newLeaderWith: (server, entry) => z`已确认的写入 ${entry} 就在 ${server} 的日志里。`,
+    newLeaderAfterDelete: (server, key) => z`对 ${key} 的删除已经确认，也在 ${server} 的日志里。`,
     newLeaderWithout: (server, entries) => z`${server} 缺少已确认的写入：${entries}。`,
     unreached: (servers, leader) => z`${servers} 收不到 ${leader} 的消息。`,
     tookEffect: (entries) => z`${entries} 最终还是提交了，只是客户端没有得到响应。`,

@@ -38,15 +38,17 @@ export function describeState(now: Situation, move: string, details: readonly st
 /** Explains why the cluster cannot have a working leader until the user acts. `undefined` if it can. */
 export function findObstacle(now: Situation): string | undefined {
   const { network, words } = now;
-  const { servers } = now.run.frame();
+  const frame = now.run.frame();
   if (network.leader) return undefined;
-  if (servers.some((server) => network.canLead(server))) {
-    const stuck = now.isSafe && network.irreplaceableLeader;
-    return stuck ? words.irreplaceable(now.name(stuck)) : undefined;
-  }
   const running = network.voters.filter(isUp);
   const tally = network.tally(running);
   if (tally.have < tally.need) return words.tooFewUp(tally);
+  // A flapping link comes back by itself.
+  if (running.some((a) => running.some((b) => frame.link(a.id, b.id)?.flapping))) return undefined;
+  if (frame.servers.some((server) => network.canLead(server))) {
+    const stuck = now.isSafe && network.irreplaceableLeader;
+    return stuck ? words.irreplaceable(now.name(stuck)) : undefined;
+  }
   const [leader] = network.leaders;
   if (running.length > 1 && running.every((a) => running.every((b) => a === b || network.losesAll(a.id, b.id))))
     return words.totalLoss(leader && now.name(leader));

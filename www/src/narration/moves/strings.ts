@@ -98,7 +98,7 @@ export const en = {
 
   tooFewUp: (tally: Tally) =>
     tally.have === 0
-      ? `${tally.total === 1 ? 'The only' : 'Every'} ${NOUNS[tally.of]} is down.`
+      ? `No ${NOUNS[tally.of]} is running.`
       : `Only ${outOf(tally.have, tally)} ${tally.have === 1 ? 'is' : 'are'} up, and ${needed(tally)}.`,
   tooFewConnected: (tally: Tally) =>
     `The largest connected group has only ${outOf(tally.have, tally)}, and ${needed(tally)}.`,
