@@ -23,7 +23,7 @@ type Numbers = Record<(typeof LANGUAGES)[number], [prose: RegExp, captions: RegE
 const PROMISES: Record<string, { moves: Suggestion[]; balances: number[]; numbers?: Numbers }> = {
   'one-server': {
     moves: [
-      [1, { en: /only server is down/, zh: /唯一的节点/ }],
+      [1, { en: /No server is running/, zh: /唯一的节点/ }],
       ['write', { en: /101: refused/, zh: /101：被拒绝/ }],
     ],
     balances: [],

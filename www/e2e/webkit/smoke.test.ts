@@ -139,7 +139,7 @@ describe('in WebKit', { tags: 'nightly' }, () => {
     await open(fiveMinutesPath('en'));
     await browser.read('#one-server[baked]', (node) => node.scrollIntoView());
     await browser.click(`${SERVER}[data-server="1"]`);
-    await expect.poll(() => text('[part="caption"]')).toMatch(/only server is down/);
+    await expect.poll(() => text('[part="caption"]')).toMatch(/No server is running/);
   });
 
   test.each([

@@ -155,7 +155,7 @@ function expectTrue(cluster: Cluster, caption: string): void {
     [/S(\d) follows S(\d)/g, (id, leader) => cluster.inspect(Number(id)).leader === Number(leader)],
     [/is (?:still )?no leader/g, () => up.every(({ role }) => role !== 'leader')],
     [/Only (\d) of (\d)/g, (have, all) => up.length === Number(have) && servers.length === Number(all)],
-    [/server is down/g, () => up.length === 0],
+    [/No server is running/g, () => up.length === 0],
     [/x = (\d+): confirmed/g, (value) => outcomeOf(value) === 'ok'],
     [/confirmed x = (\d+)/g, (value) => outcomeOf(value) === 'ok'],
     [/x = (\d+): sent/g, (value) => outcomeOf(value) === null],

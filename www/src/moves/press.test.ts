@@ -295,7 +295,7 @@ function expectTrue(cluster: Cluster, caption: string): void {
       (id) => servers.some(({ configuration }) => configuration.learners.includes(Number(id))),
     ],
     [/S(\d) does not know that it was removed/g, (id) => /andidate/.test(view(id).role) && names(view(id), id)],
-    [/(?:Every|The only) (?:old |new )?voter is down/g, () => !leaders.some(({ id }) => hasQuorum(String(id)))],
+    [/No (?:old |new )?voter is running/g, () => !leaders.some(({ id }) => hasQuorum(String(id)))],
     [/old voters and of the new/g, () => servers.some(({ configuration }) => configuration.joint)],
     [
       /change is not complete/g,
