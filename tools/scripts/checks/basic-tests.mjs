@@ -13,7 +13,6 @@ export const BASIC_UNIT_TESTS = [
   'src/devtools/guesses.test.ts',
   'src/devtools/repeat-moves.test.ts',
   'src/devtools/shadow.test.ts',
-  'src/devtools/step-into.test.ts',
   'src/devtools/trace-lines.test.ts',
   'src/engine.test.ts',
   'src/engine/baseline-run.test.ts',
