@@ -24,8 +24,10 @@ const focus = (selector: string, at = 0) => document.querySelectorAll<HTMLElemen
 export const editsOf = ({ choices, preview }: Pick<FormContext, 'choices' | 'preview'>): CaptionEdits =>
   new CaptionEdits(choices, choices.annotations.isComplete ? [] : preview.scriptCaptions());
 
+export const listenForUndo = (): void => addEventListener('keydown', undoByKey);
+
 /** Ctrl+Z and ⌘Z press Undo. A text field has its own undo. */
-export function undoByKey(event: KeyboardEvent): void {
+function undoByKey(event: KeyboardEvent): void {
   if (event.defaultPrevented || isComposing(event) || !isUndo(event)) return;
   const isElsewhere = event
     .composedPath()

@@ -9,7 +9,7 @@ import { scenarioJson } from '../../src/state/scenarios.js';
 import { randomId } from '../../src/util/random-id.js';
 import { startSiteBar } from '../bar.js';
 import { type Titles, titlesIn } from '../experiments.js';
-import { undoByKey } from './annotation-fields.js';
+import { listenForUndo } from './annotation-fields.js';
 import { onThemeChange } from './appearance.js';
 import {
   addressOf,
@@ -260,7 +260,7 @@ function open(opened: Choices): void {
   change(next);
 }
 
-addEventListener('keydown', undoByKey);
+listenForUndo();
 addEventListener('hashchange', () => open(choicesFor(location)));
 addEventListener('pageshow', ({ persisted }) => {
   if (!persisted) return;
