@@ -62,7 +62,9 @@ main(async () => {
     async () => tested.length > 0 && check('unit tests', unitTests),
   );
   console.log(`\n${tally.passed} passed, ${tally.failed} failed`);
-  console.log(`Left out: ${new Intl.ListFormat('en-GB').format(plan.leftOut)}. \`npm test\` and \`npm run test:ci\` run them.`);
+  console.log(
+    `Left out: ${new Intl.ListFormat('en-GB').format(plan.leftOut)}. \`npm test\` and \`npm run test:ci\` run them.`,
+  );
   if (slowFiles.length > 0)
     console.log(
       `CI also runs the slow unit tests. To run those that import what you changed:\n  npx vitest run --project unit --tags-filter '${web.SLOW_UNIT_TESTS}' ${slowFiles.join(' ')}`,
