@@ -166,7 +166,7 @@ test('Edit this run keeps the edits, also in a new tab', { tags: 'quick' }, asyn
   await crashAndPost(page, 2);
   await expectPost(page);
   const texts = await captions(page).evaluateAll((all: HTMLTextAreaElement[]) => all.map(({ value }) => value));
-  expect(texts.join()).toMatch(/S1 and S2 crash\./);
+  expect(texts.join()).toMatch(/S1 crashes\..*S2 crashes\./);
   await expect(titles(page)).resolves.toEqual([MINE]);
   expect(problems).toEqual([]);
 });
