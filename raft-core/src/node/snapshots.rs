@@ -128,6 +128,10 @@ impl Node {
     }
 }
 
+// A generic method is compiled with its caller, where the debug engine has no source. An unoptimised caller reuses
+// this instance instead, so `Node::compact` can hold a breakpoint. The linker drops the static itself.
+static _COMPACT: fn(&mut Node, LogIndex, Vec<u8>) -> Result<(), CompactError> = Node::compact;
+
 /// The leader's side.
 impl Node {
     /// Switches to sending the snapshot if the follower's next entry, or the entry before it, is neither in the log nor

@@ -42,7 +42,7 @@ export function decisionAt(cluster: Cluster, ref: EventRef, chosen?: Place): Dec
   return { place, server, event, later, input: causeChain(cluster, explanation.event ?? given) };
 }
 
-/** `undefined` if the debug engine does not run the line, as in `Node::compact`, which has no source. */
+/** `undefined` if the debug engine does not run the line. */
 export async function findVisit(replayed: ReplayedStep, decision: Decision): Promise<Visit | undefined> {
   const { place, server, event, later, input } = decision;
   const { file, line } = sourceOf(place);

@@ -18,7 +18,7 @@ export interface TracedLine {
   name: string;
   /** The same for all lines of one call of a function. */
   call: number;
-  /** 0 in a method that the simulator calls. `Node::compact` is generic and has no lines, so the functions that it calls have 0. */
+  /** 0 in a method that the simulator calls. */
   depth: number;
   /** The parameters and locals before the line runs, in the order of their declarations. */
   values: Record<string, Value>;
@@ -41,7 +41,7 @@ const MAX_LINES = 3000;
 const DRIVING_METHODS = new Set(
   [
     ...['new', 'step', 'advance', 'campaign', 'fire_heartbeat', 'commit_by_present_rules'],
-    ...['propose', 'propose_membership', 'read_index', 'transfer_leadership'],
+    ...['propose', 'propose_membership', 'read_index', 'transfer_leadership', 'compact'],
     ...['drain_into', 'on_persisted', 'on_applied'],
   ].map((method) => `Node::${method}`),
 );
@@ -78,16 +78,12 @@ export async function followLines(
 ): Promise<void> {
   const event = causes.at(-1) as EventView;
   let last: TracedLine | undefined;
-  let isCompacting = false;
   /** The simulator's current call of raft-core. */
   let outermost = { call: -1, isTraced: false };
   const { engine, frames, calls, call } = await prepareStep(replayed, event, {
     module: 'unmapped',
     marker: options.marker,
-    beforeHandler: () => () => {
-      isCompacting = true;
-    },
-    afterHandler: () => awaitCompaction(),
+    beforeHandler: () => () => {},
     onLine({ info, call, values }, file, line) {
       const depth = (frames?.stack.length ?? 1) - 1;
       const named = () => Object.fromEntries(info.names.map((name, slot) => [name, values[slot] ?? null]));
@@ -106,18 +102,9 @@ export async function followLines(
 
   function isTraced(name: string, { self, setup }: Fields): boolean {
     if (engine.calls.value < firstCall) return false;
-    return isCompacting || (DRIVING_METHODS.has(name) && ((self ?? setup) as Fields | null)?.id === server);
+    return DRIVING_METHODS.has(name) && ((self ?? setup) as Fields | null)?.id === server;
   }
 
-  /** `Node::compact` has no frame, so only the hooks around a handler tell when it runs. */
-  function awaitCompaction(): void {
-    isCompacting = false;
-    const isNext = ({ input }: HandlerCall, i: number) =>
-      i >= engine.calls.value && input.type === 'compact' && input.server === server;
-    engine.pauseAt.value = calls.findIndex(isNext) + 1;
-  }
-
-  awaitCompaction();
   engine.refreshing.value = 1;
   engine.debugStep();
 }

@@ -91,6 +91,7 @@ export const ANCHORS = {
     alreadyCompacted: ['compact', 'let Some(last_included_term)'],
     snapshotTooLarge: ['compact', 'if data.len() > limit'],
     noConfiguration: ['compact', 'configuration.voters().is_empty()'],
+    compact: ['compact', 'self.log.start_after('],
     restore: ['emit_snapshot', 'self.applying = index'],
     sendSnapshot: ['send_snapshot_if_needed', 'peer.send_snapshot('],
     chunkReplyOutdated: ['handle_snapshot_reply', 'let outgoing = outgoing.filter('],
@@ -100,10 +101,6 @@ export const ANCHORS = {
     receiveChunk: ['handle_install_snapshot', 'self.receive_chunk('],
     storeChunk: ['receive_chunk', 'if !is_next'],
     installSnapshot: ['install', 'Rule::RetainSuffix'],
-  },
-  // `Node::compact` is generic, so it is compiled with its caller and the debug engine has no lines for it.
-  'log.rs': {
-    compact: ['start_after', 'self.drop_through('],
   },
   'node/membership.rs': {
     changeNotLeader: ['propose_membership', 'MembershipError::NotLeader'],
