@@ -39,6 +39,8 @@ struct Hook {
 #[derive(Clone, Copy)]
 enum Callers {
     OutsideCore,
+    /// Outside the core, except for the function whose path ends with this.
+    OutsideCoreExcept(&'static str),
     Methods(&'static [&'static str]),
     All,
 }
@@ -99,6 +101,8 @@ fn hooks(module: &mut Module) -> Result<BTreeMap<FunctionId, Hook>> {
         let (name, callers) = match method {
             _ if is_dispatched => ("handler", Callers::Methods(&["step", "advance"])),
             "event" => (method, Callers::All),
+            // The simulator also calls it whenever a server resumes or ends a snapshot. That is no input to the node.
+            "commit_by_present_rules" => (method, Callers::OutsideCoreExcept("::wake")),
             _ => (method, Callers::OutsideCore),
         };
         let Ok(observer) = module.exports.get_func(format!("observe_{name}")) else { continue };
@@ -133,8 +137,12 @@ impl<'instr> Visitor<'instr> for CallSites<'_> {
         for (position, (instruction, _)) in block.instrs.iter().enumerate() {
             let Instr::Call(call) = instruction else { continue };
             let Some(hook) = self.hooks.get(&call.func) else { continue };
+            // A method that the simulator passes as a function is called by a shim, which is named after the method.
+            let is_shim = self.caller.strip_suffix("::call_once").and_then(node_method).is_some();
+            let is_outside = is_shim || !self.caller.starts_with("raft_core::");
             let applies = match hook.callers {
-                Callers::OutsideCore => !self.caller.starts_with("raft_core::"),
+                Callers::OutsideCore => is_outside,
+                Callers::OutsideCoreExcept(ending) => is_outside && !self.caller.ends_with(ending),
                 Callers::Methods(methods) => node_method(&self.caller).is_some_and(|it| methods.contains(&it)),
                 Callers::All => true,
             };

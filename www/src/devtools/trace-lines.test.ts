@@ -109,11 +109,15 @@ test('`self` agrees with `raft.node()` at each line of a handler', { tags }, asy
         lastApplied: node.last_applied,
         log: node.log.entries.map(({ index, term }) => ({ index, term })),
         votes: (node.state[0] ?? []).map(([server, granted]) => ({ server, granted })),
-        progress: (node.state.progress ?? []).map((it) => ({
-          server: it.id,
-          nextIndex: it.next_index,
-          matchIndex: it.match_index,
-        })),
+        // The engine gives `null` while a leader does not hold its followers' progress.
+        progress:
+          node.state.progress?.length === 0
+            ? null
+            : (node.state.progress ?? []).map((it) => ({
+                server: it.id,
+                nextIndex: it.next_index,
+                matchIndex: it.match_index,
+              })),
       });
     }
   }
