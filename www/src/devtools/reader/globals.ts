@@ -1,15 +1,17 @@
 // Hover, watches and the conditions of breakpoints evaluate JavaScript, which finds a Rust name only if it is a global.
 
+import { OPTION } from './accessors.js';
 import type { Frames } from './frames.js';
 
-/** Runs `work` while each name of a variable is a global. A global that cannot be redefined keeps its meaning. */
+/** Runs `work` while each name of a variable, `Some` and `None` are globals. A global that cannot be redefined keeps its meaning. */
 export function withRustGlobals<T>(frames: Frames, work: () => T): T {
-  const names = new Set(Object.values(frames.table.functions).flatMap((it) => it.names));
+  const names = new Set([...Object.values(frames.table.functions).flatMap((it) => it.names), ...Object.keys(OPTION)]);
   const originals = new Map([...names].map((name) => [name, Object.getOwnPropertyDescriptor(globalThis, name)]));
   try {
     for (const [name, original] of originals) {
       const outside = () => (original?.get ? original.get.call(globalThis) : original?.value);
-      Reflect.defineProperty(globalThis, name, { configurable: true, get: () => lookUp(frames, name, outside) });
+      const get = () => (Object.hasOwn(OPTION, name) ? Reflect.get(OPTION, name) : lookUp(frames, name, outside));
+      Reflect.defineProperty(globalThis, name, { configurable: true, get });
     }
     return work();
   } finally {

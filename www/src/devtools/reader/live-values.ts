@@ -1,11 +1,12 @@
 // Values for a debugger's expressions, which must be true or fail.
 
 import { type Fields, kindOf, type Value } from '../rust-value.js';
+import { LIST } from './accessors.js';
 
 const isPosition = (key: string | symbol): key is string => typeof key === 'string' && /^\d+$/.test(key);
 
 /** The prototype of a list with holes. Without it a hole would read as `undefined`, and `filter` would skip it silently. */
-const PARTIAL_LIST = new Proxy([], {
+const PARTIAL_LIST = new Proxy(LIST, {
   has: (array, key) => isPosition(key) || key in array,
   get(array, key, list: Value[]) {
     if (!isPosition(key) || Number(key) >= list.length) return Reflect.get(array, key);
@@ -24,7 +25,10 @@ export function partialList(items: Value[], first: number, length: number): Valu
   return Object.setPrototypeOf(list, PARTIAL_LIST);
 }
 
-/** Protects a value from assignments. A struct is stored in `previous`, which other frames may hold, if that has the same type. */
+/**
+ * Protects a value from assignments, and gives its lists their methods. A struct is stored in `previous`, which other frames may
+ * hold, if that has the same type.
+ */
 export function readOnly(value: Value, previous: Value): Value {
   if (kindOf(value) !== 'struct') return freeze(value);
   const struct = (previous?.constructor === value?.constructor ? previous : value) as Fields;
@@ -39,7 +43,8 @@ export function readOnly(value: Value, previous: Value): Value {
 }
 
 function freeze(value: Value): Value {
-  if (typeof value === 'object' && value !== null && !Object.isFrozen(value))
-    for (const part of Object.values(Object.freeze(value))) freeze(part);
+  if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
+  if (Object.getPrototypeOf(value) === Array.prototype) Object.setPrototypeOf(value, LIST);
+  for (const part of Object.values(Object.freeze(value))) freeze(part);
   return value;
 }

@@ -1,0 +1,71 @@
+// The methods of Rust that a debugger's expressions can call. They only read the values of the pause.
+
+import { createStruct, type Fields, kindOf, typeNameOf, type Value } from '../rust-value.js';
+
+/** `Some(x)` and `None`, in the form in which the values have them. */
+export const OPTION = { Some: (value: unknown): unknown => value, None: 'None' };
+
+/** The prototype of a list. It is an array itself, so the constructor of a list is still `Array`. */
+export const LIST: Value[] = withMethods([], {
+  len(this: Value[]): number {
+    return this.length;
+  },
+  is_empty(this: Value[]): boolean {
+    return this.length === 0;
+  },
+});
+
+interface Log {
+  last_included_index: number;
+  last_included_term: number;
+  entries: Value[];
+}
+
+/** A string that has a method, so `self.role() == 'Leader'` holds too. */
+class Role extends String {
+  is_leader(): boolean {
+    return this.valueOf() === 'Leader';
+  }
+}
+
+const lastIndex = (log: Log): number => log.last_included_index + entriesOf(log).length;
+
+function entriesOf({ entries }: Log): Value[] {
+  if (!Array.isArray(entries)) throw new RangeError('the entries of this log cannot be read here');
+  return entries;
+}
+
+function termAt(log: Log, index: number): Value {
+  if (!Number.isInteger(index) || index < 0) throw new TypeError(`term_at takes a log index, got ${String(index)}`);
+  if (index === log.last_included_index) return log.last_included_term;
+  if (index < log.last_included_index || index > lastIndex(log)) return OPTION.None;
+  const position = index - log.last_included_index - 1;
+  const entry = Object.hasOwn(log.entries, position) ? (log.entries[position] as Value) : null;
+  if (kindOf(entry) !== 'struct') throw new RangeError(`entry ${index} was not read; raft.log(server) has a whole log`);
+  return (entry as Fields).term as Value;
+}
+
+withMethods(Object.getPrototypeOf(createStruct('Log')), {
+  last_index(this: Log): number {
+    return lastIndex(this);
+  },
+  last_term(this: Log): Value {
+    return termAt(this, lastIndex(this));
+  },
+  term_at(this: Log, index: number): Value {
+    return termAt(this, index);
+  },
+});
+
+withMethods(Object.getPrototypeOf(createStruct('Node')), {
+  role(this: { state: Value }): Role {
+    if (kindOf(this.state) !== 'struct') throw new RangeError('the state of this node cannot be read here');
+    return new Role(typeNameOf(this.state as Fields));
+  },
+});
+
+/** As in a class, the methods are not enumerable. */
+function withMethods<T extends object>(prototype: T, methods: object): T {
+  for (const [name, value] of Object.entries(methods)) Object.defineProperty(prototype, name, { value });
+  return prototype;
+}
