@@ -1,7 +1,7 @@
 // The console API on a headless cluster.
 
 import { readFileSync } from 'node:fs';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { attach, type ClusterState, type RaftEvent } from './devtools.js';
 import { Instance } from './engine/instance.js';
 import { Cluster } from './engine.js';
@@ -41,6 +41,19 @@ test('servers, messages and logs are rows with a few columns', async () => {
     { index: 1, kind: 'noop', committed: true },
     { index: 2, text: 'x=1', committed: false },
   ]);
+});
+
+test('why without an event explains the current step, also at the end of a staging move', async () => {
+  const info = vi.spyOn(console, 'info').mockImplementation(() => {});
+  onTestFinished(() => info.mockRestore());
+  using cluster = await Cluster.create({ servers: 3, seed: 4 });
+  const raft = attach(cluster);
+  expect(() => raft.why()).toThrow('step 0 has no event to explain');
+  expect(() => raft.why(raft.last('becomeLeader'))).toThrow('there is no such event yet');
+  raft.elect(2);
+  expect(raft.why().at(-1)).toMatchObject({ kind: 'becomeLeader', server: 2 });
+  raft.seek(raft.last('voteGranted')?.step ?? 0);
+  expect(raft.why().at(-1)).toEqual(raft.last('voteGranted'));
 });
 
 test('step returns the events of its steps, and why prints their causes', async () => {

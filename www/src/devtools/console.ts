@@ -19,6 +19,7 @@ import { Advice } from './advice.js';
 import { type BreakOn, breakOn } from './break-on.js';
 import { CallSummary } from './call-summary.js';
 import { setDebugRun, warnIfLong } from './debug-run.js';
+import { decisionOfStep } from './deciding-event.js';
 import { Driver, storeOf } from './driver.js';
 import type { NodeInput } from './handler-calls.js';
 import { helpText, withExample } from './help.js';
@@ -120,8 +121,8 @@ export interface RaftConsole {
   nextChange(options?: NextChangeOptions): RaftEvent[];
   /** Runs for `ms` of simulated time, or until a breakpoint is hit, for at most 1,000,000 steps. Returns the events, at most the last 1,000. */
   run(ms: number): RaftEvent[];
-  /** Prints and returns the chain of causes of an event, which ends with the event. */
-  why(event: EventRef): RaftEvent[];
+  /** Prints and returns the chain of causes of an event, which ends with the event. Without one, it explains the current step. */
+  why(event?: EventRef): RaftEvent[];
   /** The line of raft-core that decided an event. `null` for an event of the simulator, such as a crash. */
   source(event: EventRef): SourceLine | null;
   /** What differs between two recorded steps. `stepB` is the current step unless it is given. */
@@ -311,7 +312,9 @@ export function createConsole(target: DebugTarget): RaftConsole {
           );
       });
     },
-    why(event) {
+    why(...given) {
+      // `raft.last(kind)` can pass `undefined`, which does not ask for the current step.
+      const event = given.length > 0 ? (given[0] as EventRef) : currentEvent(cluster());
       const chain = causeChain(cluster(), event).map((cause) => new RaftEvent(cause));
       console.info('%s', `${chain.join('\n')} (${describePlace(cluster(), event)})`);
       return chain;
@@ -361,6 +364,16 @@ export function createConsole(target: DebugTarget): RaftConsole {
   // `Object.assign(element, api)` must leave these members of the element alone, because the API calls them.
   for (const name of ['cluster', 'play', 'pause', 'seek']) Object.defineProperty(api, name, { enumerable: false });
   return api;
+}
+
+function currentEvent(cluster: Cluster): number {
+  const { step } = cluster.frame().header;
+  const decided = decisionOfStep(cluster, step);
+  if (decided) return decided.event;
+  throw new RaftError(
+    'invalidArgument',
+    `step ${step} has no event to explain: call raft.nextChange(), or pass an event`,
+  );
 }
 
 /** The simulated time `ms` from now. */

@@ -1,9 +1,8 @@
 // What the "Debug this" button downloads at its first use, besides the debug engine.
 
 import type { Cluster } from '../engine.js';
-import { eventOfRule, explainStep } from '../model/algorithm/explain.js';
 import type { Commands } from '../model/commands.js';
-import { decisionOfMove } from './deciding-event.js';
+import { decisionOfStep } from './deciding-event.js';
 import { isFirefox } from './probe.js';
 import { pauseTimer } from './reader/pause-timer.js';
 import { eventOf } from './source.js';
@@ -20,12 +19,8 @@ export interface DebugThis {
 /** `null` for a step without events. The last step of a staging move stands for the step that decided the move. */
 export async function prepareDebugThis(cluster: Cluster, target: Commands['debug']): Promise<DebugThis | null> {
   if ('step' in target) {
-    const ofMove = decisionOfMove(cluster, target.step);
-    if (ofMove) return prepareDebugThis(cluster, ofMove);
-    const explanation = explainStep(cluster, target.step);
-    const event = eventOfRule(explanation, explanation.decided);
-    if (event === undefined || target.step === 0) return null;
-    return prepareDebugThis(cluster, { event, place: explanation.decided?.place ?? undefined });
+    const decided = decisionOfStep(cluster, target.step);
+    return decided ? prepareDebugThis(cluster, decided) : null;
   }
   const { step } = eventOf(cluster, target.event);
   const prepared = await preparePause(cluster, target.event, { at: 'line', place: target.place });

@@ -1,10 +1,22 @@
-// What "Debug this" debugs at the end of a staging move. The move's last step is only a note, and runs no Raft.
+// The event that stands for a step, in "Debug this" and `raft.why()`.
 
 import type { Cluster, EventView } from '../engine.js';
+import { eventOfRule, explainStep } from '../model/algorithm/explain.js';
 import type { Commands } from '../model/commands.js';
 import type { RecordedMove } from '../model/directed-move.js';
 import { isVisibleStep, stateAt } from '../model/step-events.js';
 import { directedMoves } from '../moves/staging/recorded.js';
+
+type Decided = Extract<Commands['debug'], { event: number }>;
+
+/** `undefined` for a step without events. The last step of a staging move is only a note, so it stands for the whole move. */
+export function decisionOfStep(cluster: Cluster, step: number): Decided | undefined {
+  const ofMove = decisionOfMove(cluster, step);
+  if (ofMove) return 'step' in ofMove ? decisionOfStep(cluster, ofMove.step) : ofMove;
+  const explanation = explainStep(cluster, step);
+  const event = eventOfRule(explanation, explanation.decided);
+  return event === undefined || step === 0 ? undefined : { event, place: explanation.decided?.place ?? undefined };
+}
 
 /** The event that decided the move that ends at `step`, or else its last step that shows something. `undefined` if there is neither. */
 export function decisionOfMove(cluster: Cluster, step: number): Commands['debug'] | undefined {

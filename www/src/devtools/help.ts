@@ -49,7 +49,7 @@ const GROUPS = {
     leader: ['raft.leader()', "The leader's number, or null."],
     log: ['console.table(raft.log(1))', 'The log of a server.'],
     last: ["raft.last('becomeLeader')", 'The latest event, optionally of one kind.'],
-    why: ["raft.why(raft.last('becomeLeader'))", 'Print the chain of causes of an event.'],
+    why: ["raft.why(raft.last('becomeLeader'))", 'Print the causes of an event. raft.why() explains the current step.'],
     source: ["raft.source(raft.last('voteGranted'))", 'The file and line of Rust that decided an event.'],
     diff: ['console.table(raft.diff(0, 10))', 'What changed between two steps.'],
     tracks: ['raft.tracks(true)', 'Draw servers and clients in the Performance panel.'],

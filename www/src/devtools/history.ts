@@ -7,8 +7,13 @@ import { Change, ClusterState } from './values.js';
 /** An event, or its id. */
 export type EventRef = number | { id: number };
 
+export const UNTIL_IT_HAPPENS =
+  'run until it has happened, for example with raft.run(1000), then pass raft.last(kind) or an id';
+
 /** The chain of causes of an event: the first cause first, the event itself last. */
 export function causeChain(cluster: Cluster, event: EventRef): EventView[] {
+  // It comes from `raft.last(kind)`.
+  if (event === undefined) throw new RaftError('invalidArgument', `there is no such event yet: ${UNTIL_IT_HAPPENS}`);
   const id = is.count()(typeof event === 'object' && event !== null ? event.id : event, 'event');
   const chain = cluster.explain(id);
   if (chain.length === 0) throw new RaftError('invalidArgument', `there is no event ${id} on this branch`);

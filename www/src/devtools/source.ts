@@ -3,7 +3,7 @@
 import { type Cluster, type EventView, RaftError } from '../engine.js';
 import { decisionOf } from '../model/algorithm/explain.js';
 import { hasLine, type SourceLine, sourceOf } from '../model/algorithm/source.js';
-import { causeChain, type EventRef } from './history.js';
+import { causeChain, type EventRef, UNTIL_IT_HAPPENS } from './history.js';
 
 const IN_SIMULATOR = 'this event belongs to the simulator, not to raft-core';
 const EDITED = 'an edit of raft-core has changed the line of this rule';
@@ -29,17 +29,14 @@ export function describePlace(cluster: Cluster, ref: EventRef): string {
   return decisionOf(cluster, eventOf(cluster, ref))?.place ? EDITED : IN_SIMULATOR;
 }
 
-const REMEDY = 'run until it has happened, for example with raft.run(1000), then pass raft.last(kind) or an id';
-
-/** `raft.source`. `ref` is `undefined` if it comes from `raft.last(kind)` before there is such an event. */
-export function source(cluster: Cluster, ref: EventRef | undefined): SourceLine | null {
-  if (ref === undefined) throw new RaftError('invalidArgument', `there is no such event yet: ${REMEDY}`);
+/** `raft.source`. */
+export function source(cluster: Cluster, ref: EventRef): SourceLine | null {
   try {
     const place = placeOf(cluster, ref);
     if (!place) console.info('%s', `${describePlace(cluster, ref)}; raft.why(event) lists its causes`);
     return place;
   } catch (error) {
     if (!(error instanceof RaftError) || error.code !== 'unknownMoment') throw error;
-    throw new RaftError(error.code, `${error.message}: ${REMEDY}`);
+    throw new RaftError(error.code, `${error.message}: ${UNTIL_IT_HAPPENS}`);
   }
 }
