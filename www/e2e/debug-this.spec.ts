@@ -104,7 +104,7 @@ test('after a breakpoint of the user, the advice still leads to the line', { tag
   const first = await pauseAfter(() => button(page).click());
   expect(rangeOf(first, ranges)).toEqual(own);
   await expect(evaluate(first, `raft.shadowRoot.querySelector('.sentence').innerText`)).resolves.toMatch(
-    /own breakpoints come first: resume.*JavaScript.*Step out \(Cmd\+Shift\+;\)/,
+    /^Step out \(Cmd\+Shift\+;\).*breakpoint of yours first, resume/m,
   );
   const second = await pauseAfter(resume);
   expect(rangeOf(second, ranges)).toBeUndefined();
@@ -127,6 +127,27 @@ test.for([
   await expect.poll(() => advice.evaluate((node) => node.scrollHeight - node.clientHeight)).toBe(0);
   await expect.poll(() => page.locator('#playground .notice').textContent()).toBe('');
 });
+
+test.for([
+  [740, '#scenario=figure-8', 'raft.step(75)'],
+  [740, '#servers=3&seed=4', 'raft.seek(0); raft.elect(2)'],
+  [560, '#servers=3&seed=4', 'raft.seek(0); raft.elect(2)'],
+] as const)(
+  'at a width of %i, in %s, the advice is whole beside the badge of debugRun',
+  async ([width, run, setUp]) => {
+    const { page } = await site.visit(run, { viewport: { width, height: 660 }, reducedMotion: 'reduce' });
+    await page.waitForFunction(() => Reflect.get(window, 'raft')?.debugRun);
+    await page.evaluate(`${setUp}; raft.debugRun()`);
+    await button(page).click();
+    const advice = page.locator('.sentence .debug-advice', { hasText: 'press “Debug this” again' });
+    await expect.poll(() => isShown(advice)).toBe(true);
+    const hidden = (parts: Element[]) =>
+      parts.map((part) => (getComputedStyle(part).overflowY === 'visible' ? 0 : part.scrollHeight - part.clientHeight));
+    await expect
+      .poll(() => page.locator('.sentence, .debug-advice, .step-line').evaluateAll(hidden))
+      .toEqual([0, 0, 0]);
+  },
+);
 
 test('with the sentence scrolled away, the advice stands above the panel', async () => {
   const { page } = await openRefusal(RIGHT);

@@ -272,7 +272,7 @@ test('"Debug this" and Step out stop at the deciding line, and the page shows th
   const link = `Source: ${site.url}${await evaluate(paused, 'source')}\n`;
   await expect.poll(() => logged).toContainEqual(expect.stringContaining(link));
   const shown = await evaluate(paused, `raft.shadowRoot.querySelector('.main').innerText`);
-  expect(shown).toMatch(new RegExp(`Debugging step ${step}\\..*F8.*Step out`));
+  expect(shown).toMatch(new RegExp(`Step out .*decided step ${step}\\..*F8`));
   expect(shown).toContain(`step ${step} of`);
   const inRust = await pauseAfter(() => cdp.send('Debugger.stepOut'));
   const ranges = await mappedRanges(site.url);
