@@ -115,6 +115,41 @@ test('a move in a playable figure gives the hits of single steps', { tags }, asy
   });
 });
 
+test.for([
+  ['blog-post.html', '[data-do="next"]', 'no-preference'],
+  ['blog-post.html', '[data-do="next"]', 'reduce'],
+  ['learn/first-election.html', '.controls .next', 'no-preference'],
+  ['learn/first-election.html', '.controls .next', 'reduce'],
+] as const)('in %s, quick presses of %s give the hits of single steps (motion: %s)', { tags }, async (row) => {
+  const [address, next, reducedMotion] = row;
+  const visit = await open(address, 'raft.goTo("1")');
+  const { page } = visit;
+  await page.emulateMedia({ reducedMotion });
+  await expectHitsOfSteps(visit, async () => {
+    for (let rounds = 0; rounds < 2; rounds++) {
+      await page
+        .locator(next)
+        .first()
+        .evaluate((button: HTMLElement) => {
+          button.click();
+          button.click();
+        });
+      await page.waitForFunction(() => !raft.playing);
+    }
+  });
+});
+
+test('among several figures, debugRun names the one that stops', async () => {
+  const { page } = await site.visit('blog-post.html');
+  await page.waitForFunction(() => 'help' in ((globalThis as { raft?: object }).raft ?? {}));
+  const second = page.locator('raft-playground').nth(1);
+  await second.scrollIntoViewIfNeeded();
+  await second.locator('[data-do="next"]').click();
+  const printed = page.waitForEvent('console', (message) => message.text().includes('now stops'));
+  await page.evaluate(() => raft.debugRun());
+  await expect(printed.then((it) => it.text())).resolves.toMatch(/figure 2 of \d+ now stops.*another figure, click it/);
+});
+
 test('a click that arrives inside an animation frame pauses outside it, where the page is painted', {
   tags,
 }, async () => {

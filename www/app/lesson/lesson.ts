@@ -1,4 +1,5 @@
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import type { Store } from '../../src/state/store.js';
 import type { UiState } from '../../src/state/ui-state.js';
 import { markFinished } from '../progress.js';
 import { formatHash, isRuleOff, type Place, runOf, variantOf } from './address.js';
@@ -75,7 +76,7 @@ export class Lesson {
     else if (isEnding) this.column.exit.click();
     else if (isAtEnd && run === pair?.first) void this.#continueIn(pair.second, pair.shared);
     else if (isAtEnd) this.showOutcomes();
-    else if (inStory && isMoving) this.#show(run, step + 1);
+    else if (inStory && isMoving) this.#finishStep();
     else if (phase === 'step' && asksAfter(run, step)) this.#show(run, step, 'predict');
     else this.#playNextStep();
   }
@@ -150,6 +151,13 @@ export class Lesson {
   #show(run: RunText, step: number, phase: LessonState['phase'] = 'step'): void {
     void this.#figure.show(run.key, step);
     this.#set({ run, step, phase, inStory: true });
+  }
+
+  /** Goes to the end of the step that is playing. With breakpoints in Rust, playback takes it there. */
+  #finishStep(): void {
+    const { run, step } = this.#state;
+    const store = this.#figure.element.debugTarget.store?.() as Store | null;
+    if (!store?.playback?.playTo(step + 1, true)) this.#show(run, step + 1);
   }
 
   #playNextStep(): void {

@@ -137,7 +137,7 @@ export class Playground {
     const { store } = this;
     if (store.story) store.playback?.rejoin();
     else this.goTo(number > 1 ? String(number - 1) : '0ms');
-    if (store.state.still || !store.playback?.playTo(number)) this.goTo(String(number));
+    if (!store.playback?.playTo(number)) this.goTo(String(number));
     this.refresh();
   }
 

@@ -88,8 +88,12 @@ export abstract class Playback {
     return readingMs(isShown ? t.words(moment.text) : '') * Math.min(state.speed, READING_SPEED);
   }
 
-  /** Plays up to a numbered caption and stops there. Returns `false` if that caption does not lie ahead. */
-  playTo(number: number): boolean {
+  /**
+   * Plays up to a numbered caption and stops there. Returns `false` if the caller should seek instead: the caption does not lie
+   * ahead, or is wanted at once. A seek would skip the breakpoints in Rust, so with those, "at once" is playback at full speed.
+   */
+  playTo(number: number, isAtOnce = this.store.state.still): boolean {
+    if (isAtOnce && !this.store.loader.workbench?.breakpoints.stopsInRust) return false;
     const { story } = this;
     const { storyPlayer } = this.store;
     const stop = story?.stops.find((one) => one.number === number);
@@ -97,6 +101,7 @@ export abstract class Playback {
     this.store.play();
     this.isPlayingTo = true;
     storyPlayer.goal = stop.at;
+    if (isAtOnce) storyPlayer.arriveWithin(1);
     return true;
   }
 
