@@ -3,6 +3,7 @@
 import type { Language } from '../src/i18n/index.js';
 import { isComposing } from '../src/util/key-event.js';
 import { followElements } from './console.js';
+import { keepRustBreakpoints } from './debug-reload.js';
 import { followLanguage, followTranslations, type LanguageListener } from './language.js';
 import { fiveMinutesUrl, learnUrl } from './learn-url.js';
 import { enableOffline } from './offline/register.js';
@@ -38,7 +39,7 @@ export function startSiteBar(onLanguage?: LanguageListener, { loadsEngine = true
     if (target instanceof HTMLAnchorElement) more.open = false;
   });
   enableOffline(bar.querySelector('.offline') as HTMLElement, loadsEngine);
-  followElements({ hint: true });
+  followElements({ hint: true }, keepRustBreakpoints());
 }
 
 /** A narrow bar keeps two links. The others and the settings move into the menu. bar.css has the same query. */

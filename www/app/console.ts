@@ -106,12 +106,13 @@ const attach = async (element: RaftPlayground): Promise<RaftConsole> => Object.a
 
 /**
  * `raft` is the first element that shows a run, and then the one that the user last clicked or focused. With `hint`, the console
- * says so once.
+ * says so once. `onRun` is called for each run that is ready.
  */
-export function followElements({ hint = false } = {}): void {
+export function followElements({ hint = false } = {}, onRun?: (element: RaftPlayground) => void): void {
   const onReady = (element: RaftPlayground) => {
     if (hint) console.info('Raft playground: type raft.help() to inspect and debug this run from the console.');
     hint = false;
+    onRun?.(element);
     const isFirstRun = !ready.has(element);
     ready.add(element);
     if (!current?.isConnected || (element === current && isFirstRun)) exposeAsRaft(element);

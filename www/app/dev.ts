@@ -31,9 +31,8 @@ const zh: typeof en = {
 const RELOADED = 'raft-playground-new-engine';
 const box = document.body.appendChild(Object.assign(document.createElement('aside'), { className: 'dev-status' }));
 let build: number | undefined;
-/** `null` unless a new engine has reloaded the page. `debugRun` if that was on. */
-const reloaded = sessionStorage.getItem(RELOADED);
-let isAfresh = reloaded !== null;
+/** Whether a new engine has reloaded the page. */
+let isAfresh = sessionStorage.getItem(RELOADED) !== null;
 sessionStorage.removeItem(RELOADED);
 /** The runs that have had their notice. */
 const noticed = new WeakSet<object>();
@@ -49,11 +48,7 @@ function onStatus(status: EngineStatus): void {
   build ??= status.build;
   if (status.state !== 'ready') show(status.state, status.state === 'failed' ? status.output : undefined);
   else if (status.build !== build) {
-    const isDebugged = (it: RaftPlayground) => it.debugTarget?.breakpoints()?.stopsInRust;
-    sessionStorage.setItem(
-      RELOADED,
-      [...document.querySelectorAll('raft-playground')].some(isDebugged) ? 'debugRun' : '',
-    );
+    sessionStorage.setItem(RELOADED, '');
     location.reload();
   } else if (box.dataset.state !== 'departed') show();
 }
@@ -80,10 +75,6 @@ function hasDeparted({ cluster, host }: Store): boolean {
   return cluster.failures().some(({ details }) => details.line !== undefined || details.invariant !== undefined);
 }
 
-function resumeDebugRun({ target }: Event): void {
-  if (reloaded === 'debugRun') void (target as Partial<RaftPlayground>).debug?.().then((raft) => raft.debugRun());
-}
-
 function noticeDeparture(event: Event): void {
   const store = storeOf(event);
   if (!store?.run || box.dataset.state || noticed.has(store.run) || !whileAlive(() => hasDeparted(store))) return;
@@ -94,5 +85,4 @@ function noticeDeparture(event: Event): void {
 import.meta.hot?.on('engine:status', onStatus);
 import.meta.hot?.send('engine:ask');
 addEventListener('ready', openAfresh);
-addEventListener('ready', resumeDebugRun, { once: true });
 addEventListener('step', noticeDeparture);

@@ -1,6 +1,7 @@
 // `raft.debugRun`, and the switch of the Algorithm panel.
 
 import type { Breakpoints, RepeatStep } from '../state/breakpoints.js';
+import { errorText } from '../state/failure.js';
 import type { Store } from '../state/store.js';
 import { isPaused, warnIfPaused } from './paused-step.js';
 import { isFirefox } from './probe.js';
@@ -8,7 +9,7 @@ import { repeatStepsAndMoves } from './repeat-moves.js';
 import { Shadow } from './shadow.js';
 
 const HINT =
-  'Every step now stops at breakpoints in Rust. Open a file such as replication.rs (Ctrl+P or Cmd+P), and click a line number.\n' +
+  'Open a file such as replication.rs (Ctrl+P or Cmd+P), and click a line number.\n' +
   'These do not stop: seeks, such as the timeline, Undo and Redo; calls from a paused debugger or an event listener; and ' +
   'raft.cluster.step, advance, advanceTo, runUntil and runScript. Use Play, raft.step or raft.tick instead.';
 
@@ -32,6 +33,15 @@ const pausedIn = (step: number) => ({
   zh: `已暂停在第 ${step} 步。页面显示的是这一步执行完之后的状态。`,
 });
 
+const RESUMING = {
+  en: 'Loading the debug engine for your Rust breakpoints…',
+  zh: '正在加载调试引擎，以恢复 Rust 断点…',
+};
+const NOT_RESUMED = {
+  en: 'Rust breakpoints are off, because the debug engine could not be loaded.',
+  zh: '调试引擎加载失败，Rust 断点已关闭。',
+};
+
 /** The latest request wins over one that is still downloading. */
 const isWanted = new WeakMap<Breakpoints, boolean>();
 
@@ -47,11 +57,41 @@ export async function setDebugRun(breakpoints: Breakpoints, on: boolean, store?:
     repeatStepsAndMoves(breakpoints, repeatIn(shadow, breakpoints, store), (steps) =>
       warnIfLong(breakpoints, { steps }),
     );
-    console.info('%s', isFirefox() ? `${HINT}\n${IS_ON_IN_FIREFOX.en}` : HINT);
+    console.info('%s', `${describeScope(store)} ${HINT}${isFirefox() ? `\n${IS_ON_IN_FIREFOX.en}` : ''}`);
     store?.say('');
   }
   showState(breakpoints, store);
   store?.changed();
+}
+
+/** Switches the mode on again after a reload. Resolves to `false` if the debug engine cannot be loaded, which the page then says. */
+export async function resumeDebugRun(store: Store): Promise<boolean> {
+  const { breakpoints } = store.workbench;
+  try {
+    // Turn off does not wait for the download.
+    await new Promise((resolve, reject) => {
+      const run = () => resolve(setDebugRun(breakpoints, false, store));
+      store.set({ banner: { text: RESUMING, action: { text: TURN_OFF, run } } });
+      setDebugRun(breakpoints, true, store).then(resolve, reject);
+    });
+    return true;
+  } catch (error) {
+    showState(breakpoints, store);
+    store.say(`${store.t.words(NOT_RESUMED)} ${errorText(error, store.t)}`, true);
+    return false;
+  }
+}
+
+/** Says which run stops, since a page can have several figures. */
+function describeScope(store?: Store | null): string {
+  const figures = [...(globalThis.document?.querySelectorAll('raft-playground') ?? [])];
+  const at = figures.findIndex((figure) => store && figure.debugTarget?.store?.() === store);
+  if (at < 0 || figures.length < 2) return 'Every step now stops at breakpoints in Rust.';
+  const choose = Reflect.get(globalThis, 'raft') === figures[at] ? 'click it' : 'set `raft = await element.debug()`';
+  return (
+    `Every step of figure ${at + 1} of ${figures.length} now stops at breakpoints in Rust. ` +
+    `To debug another figure, ${choose}, and call raft.debugRun() again.`
+  );
 }
 
 /** Warns before a call that would block the page for seconds. */
