@@ -6,7 +6,7 @@ import { type EventView, RaftError } from '../engine.js';
 import type { Glue, Simulation } from '../generated/glue.js';
 import { type DebugModules, debugModules } from './debug-module.js';
 import { callOf, type HandlerCall, parseCalls } from './handler-calls.js';
-import { Frames, type ReaderOptions } from './reader/frames.js';
+import type { Frames, ReaderOptions } from './reader/frames.js';
 
 /** The exports of raft-wasm/src/engine/debug/mod.rs, and the globals of instrument.rs and refresh.rs in tools/xtask. */
 export interface DebugGlue extends Pick<Glue, 'Replaying'> {
@@ -88,6 +88,8 @@ export async function prepareStep(
   options: StepOptions,
 ): Promise<PreparedStep> {
   const call = callOf(calls, event);
+  // Every visitor of the site downloads the console API, but only a debugged step needs the reader.
+  const { Frames } = await arriving(import('./reader/frames.js'));
   const frames = modules.variables && new Frames(modules.variables, options);
   const hooks = { ...frames?.imports, pause: options.beforeHandler(call) };
   if (options.afterHandler) Object.assign(hooks, { handled: options.afterHandler });

@@ -13,6 +13,9 @@ export interface Fields {
   [name: string]: Value;
 }
 
+/** `Some(x)` and `None`, in the form in which the values have them. */
+export const OPTION = { Some: (value: unknown): unknown => value, None: 'None' };
+
 export function kindOf(value: Value): 'unset' | 'scalar' | 'list' | 'struct' {
   if (value === null) return 'unset';
   if (typeof value !== 'object') return 'scalar';

@@ -10,7 +10,7 @@ import { debugModules } from './debug-module.js';
 import { type HandlerCall, parseCalls } from './handler-calls.js';
 import { withDebugger } from './paused-step.js';
 import { copyMemory, type DebugGlue } from './prepare-step.js';
-import { Frames } from './reader/frames.js';
+import type { Frames } from './reader/frames.js';
 import { describeEvent } from './values.js';
 
 export class Shadow {
@@ -37,7 +37,9 @@ export class Shadow {
 
   static async create(): Promise<Shadow> {
     const { mapped, unmapped, variables } = await debugModules();
-    const { createGlue } = await arriving(import('../generated/debug-glue.js'));
+    const [{ createGlue }, { Frames }] = await arriving(
+      Promise.all([import('../generated/debug-glue.js'), import('./reader/frames.js')]),
+    );
     const frames = variables && new Frames(variables, { isLive: true });
     const [replayer, engine] = await Promise.all([createGlue(unmapped), createGlue(mapped, frames?.imports)]);
     return new Shadow(replayer as DebugGlue, engine as DebugGlue, frames);

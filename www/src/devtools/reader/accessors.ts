@@ -1,9 +1,6 @@
 // The methods of Rust that a debugger's expressions can call. They only read the values of the pause.
 
-import { createStruct, type Fields, kindOf, typeNameOf, type Value } from '../rust-value.js';
-
-/** `Some(x)` and `None`, in the form in which the values have them. */
-export const OPTION = { Some: (value: unknown): unknown => value, None: 'None' };
+import { createStruct, type Fields, kindOf, OPTION, typeNameOf, type Value } from '../rust-value.js';
 
 /** The prototype of a list. It is an array itself, so the constructor of a list is still `Array`. */
 export const LIST: Value[] = withMethods([], {
