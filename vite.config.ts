@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { defineConfig } from 'vite';
 import { corePlaces } from './tools/scripts/build/core-places.mjs';
 import { lessonChunks, withoutEmptyMaps } from './tools/scripts/build/data-chunks.mjs';
@@ -7,6 +8,7 @@ import { leanSchema } from './tools/scripts/build/lean-schema.mjs';
 import { ownCopy } from './tools/scripts/build/own-copy.mjs';
 import { ALL_PARTS, bakedFiles } from './tools/scripts/build/package/baked-files.mjs';
 import { bundlerImports } from './tools/scripts/build/package/bundlers.mjs';
+import { anyModule, at, sourceOf } from './tools/scripts/build/paths.mjs';
 import { plainImports } from './tools/scripts/build/plain-imports.mjs';
 import { isRecordedModule, recordedModules } from './tools/scripts/build/recorded-runs.mjs';
 import { CSS_TARGET } from './tools/scripts/build/supported-browsers.mjs';
@@ -26,7 +28,6 @@ import { sitePages } from './tools/scripts/site/site-pages.mjs';
 import { story } from './www/app/landing/story.js';
 
 const page = (name: string) => `${import.meta.dirname}/www/${name}.html`;
-const library = (name: string) => `${import.meta.dirname}/www/src/${name}.ts`;
 
 /** Files that embedders name in their own pages keep their names; all others carry a hash. */
 const STABLE = new Set([
@@ -63,25 +64,65 @@ const chunkFileNames = ({ name, facadeModuleId }: { name: string; facadeModuleId
     : `assets/${name.replace(/[^\w-]/g, '_').replace(/^_+/, '')}-[hash].js`;
 
 /** What every element needs, and other entries too. It must not need a document. What these import goes with them. */
-const COMMON = new RegExp(
-  `/src/(${[
-    'util/shorten',
-    'i18n/(index|numbers|ranges)',
-    'engine/(frame|link|run|telling|references|seek-ahead|settled-change)',
-    'model/(display|event-facts|figure|highlight|index|invariants|majority|reasons|rules|spares|stale-reads|story|tabs)',
-    'model/(caption|configurations|entry-history|membership|reach/link-history|requests|stage-facts)',
-    'state/(failure|lessons|download)',
-    'state/story/(pacing|recorded-story|story|story-player)',
-    'recorded/(recorded-run|figure-file)',
-    'ui/figure/letters',
-    'util/clipboard',
-  ].join('|')})\\.ts$`,
+const COMMON = anyModule(
+  'util/shorten',
+  'util/clipboard',
+  'i18n/index',
+  'i18n/numbers',
+  'i18n/ranges',
+  'engine/frame',
+  'engine/link',
+  'engine/run',
+  'engine/telling',
+  'engine/references',
+  'engine/seek-ahead',
+  'engine/settled-change',
+  'model/display',
+  'model/event-facts',
+  'model/figure',
+  'model/highlight',
+  'model/index',
+  'model/invariants',
+  'model/majority',
+  'model/reasons',
+  'model/rules',
+  'model/spares',
+  'model/stale-reads',
+  'model/story',
+  'model/tabs',
+  'model/caption',
+  'model/configurations',
+  'model/entry-history',
+  'model/membership',
+  'model/reach/link-history',
+  'model/requests',
+  'model/stage-facts',
+  'state/failure',
+  'state/lessons',
+  'state/download',
+  'state/story/pacing',
+  'state/story/recorded-story',
+  'state/story/story',
+  'state/story/story-player',
+  'recorded/recorded-run',
+  'recorded/figure-file',
+  'ui/figure/letters',
 );
 /** The other words that the application begins with. */
-const WORDS = /\/(i18n\/en\/index|model\/breakpoints)\.ts$/;
+const WORDS = anyModule('i18n/en/index', 'model/breakpoints');
+
+/** Matches the ids that one of the patterns matches. */
+const either = (...patterns: RegExp[]) => new RegExp(patterns.map(({ source }) => source).join('|'));
 
 /** A debugger hides these frames and never steps into them. The debug engine calls the reader at every line. */
-const IGNORED_BY_DEBUGGER = /node_modules|\/generated\/|\/devtools\/(async-stack|reader\/|rust-value)/;
+const IGNORED_BY_DEBUGGER = either(
+  /node_modules|\/generated\//,
+  anyModule(
+    'devtools/async-stack',
+    'devtools/rust-value',
+    ...readdirSync(at('www/src/devtools/reader')).map((file) => `devtools/reader/${file.replace(/\.ts$/, '')}`),
+  ),
+);
 
 export default defineConfig({
   root: 'www',
@@ -105,7 +146,7 @@ export default defineConfig({
     lessonPages,
     fiveMinutesPages,
     plainImports,
-    ownCopy('/bake/picture-renderer.ts'),
+    ownCopy(sourceOf('bake/picture-renderer')),
     pageStyleSheet,
     debugModule,
     bundlerImports,
@@ -147,17 +188,17 @@ export default defineConfig({
         'lesson-page': `${import.meta.dirname}/www/app/lesson/main.ts`,
         'lesson-styles': `${import.meta.dirname}/www/app/lesson/lesson.css`,
         'five-minutes': `${import.meta.dirname}/www/app/five-minutes.css`,
-        'raft-playground': library('raft-playground'),
-        'raft-contrast': library('raft-contrast'),
-        engine: library('engine'),
-        workshop: library('workshop'),
-        devtools: library('devtools'),
-        node: library('node'),
-        grader: library('build'),
-        remark: library('remark'),
-        'markdown-it': library('markdown-it'),
-        recorder: library('markdown/recorder'),
-        'recorder-thread': library('markdown/recorder-thread'),
+        'raft-playground': sourceOf('raft-playground'),
+        'raft-contrast': sourceOf('raft-contrast'),
+        engine: sourceOf('engine'),
+        workshop: sourceOf('workshop'),
+        devtools: sourceOf('devtools'),
+        node: sourceOf('node'),
+        grader: sourceOf('build'),
+        remark: sourceOf('remark'),
+        'markdown-it': sourceOf('markdown-it'),
+        recorder: sourceOf('markdown/recorder'),
+        'recorder-thread': sourceOf('markdown/recorder-thread'),
       },
       // Each library entry exports its public names only. Code that it shares with other entries goes into a chunk.
       preserveEntrySignatures: 'exports-only',
@@ -177,20 +218,29 @@ export default defineConfig({
         // Every page needs them at once, and each on its own would be packed worse.
         codeSplitting: {
           groups: [
-            { name: 'pause', test: /\/util\/yield\.ts$|preload-helper/ },
-            { name: 'boundary', test: /\/(engine\/(error|arguments)|util\/(key-event|language|prefetch))\.ts$/ },
+            { name: 'pause', test: either(anyModule('util/yield'), /preload-helper/) },
+            {
+              name: 'boundary',
+              test: anyModule('engine/error', 'engine/arguments', 'util/key-event', 'util/language', 'util/prefetch'),
+            },
             { name: 'common', test: COMMON },
-            { name: 'element', test: /\/src\/(element\/(attributes|controller|load-failure)|ui\/sheet)\.ts$/ },
-            { name: 'built-in-runs', test: /\/state\/built-in-runs\.ts$/ },
-            { name: 'playground', test: /\/src\/(shell\/playground|(shell|state)\/recorded-figure)\.ts$/ },
-            { name: 'export', test: /\/engine\/(module|shapes|export)\.ts$/ },
-            { name: 'words', test: /\/i18n\/en\/core\.ts$/ },
-            { name: 'catalog', test: /\/engine\/wording\/catalog\.ts$/ },
+            {
+              name: 'element',
+              test: anyModule('element/attributes', 'element/controller', 'element/load-failure', 'ui/sheet'),
+            },
+            { name: 'built-in-runs', test: anyModule('state/built-in-runs') },
+            {
+              name: 'playground',
+              test: anyModule('shell/playground', 'shell/recorded-figure', 'state/recorded-figure'),
+            },
+            { name: 'export', test: anyModule('engine/module', 'engine/shapes', 'engine/export') },
+            { name: 'words', test: anyModule('i18n/en/core') },
+            { name: 'catalog', test: anyModule('engine/wording/catalog') },
             { name: 'i18n', test: WORDS },
             // What both editors use. It is named so that it can be stored for offline use with them.
             {
               name: 'codemirror',
-              test: /\/@codemirror\/(commands|language|view)\/|\/@lezer\/lr\/|\/ui\/typed-text\.ts$/,
+              test: either(/\/@codemirror\/(commands|language|view)\/|\/@lezer\/lr\//, anyModule('ui/typed-text')),
             },
             lessonChunks,
           ],

@@ -80,7 +80,9 @@ const SOURCES: [what: string, paths: string[], filter: Filter][] = [
     'the type declarations',
     [
       ...files('www/src/', '.ts', false),
-      ...['catalog', 'devtools', 'engine', 'node', 'worker'].flatMap((folder) => files(`www/src/${folder}/`, '.ts')),
+      ...['www/src/catalog/', 'www/src/devtools/', 'www/src/engine/', 'www/src/node/', 'www/src/worker/'].flatMap(
+        (folder) => files(folder, '.ts'),
+      ),
       ...['model/breakpoints', 'model/index', 'grader/interface', 'grader/types', 'state/breakpoints'].map(
         (module) => `www/src/${module}.ts`,
       ),

@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
+import { at } from '../../tools/scripts/build/paths.mjs';
 
 /** What may carry `:has()` in each style sheet. For anything that holds a view, set a class where it is drawn. */
 const ALLOWED: Record<string, string[]> = {
@@ -42,11 +43,13 @@ test('finds the elements that carry :has()', () => {
 });
 
 test("the element's styles use :has() only on the listed parts", () => {
-  const files = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' });
+  const files = readdirSync(at('www/src'), { recursive: true, encoding: 'utf8' });
   // A baked poster never changes.
-  const sheets = files.filter((file) => file.endsWith('.css') && !file.startsWith('bake'));
+  const sheets = files.filter(
+    (file) => file.endsWith('.css') && !at('www/src', file).startsWith(at('www/src/bake/poster')),
+  );
   const unlisted = sheets.flatMap((file) =>
-    anchorsIn(readFileSync(`${import.meta.dirname}/${file}`, 'utf8'))
+    anchorsIn(readFileSync(at('www/src', file), 'utf8'))
       .filter((anchor) => !ALLOWED[basename(file)]?.includes(anchor))
       .map((anchor) => `${file}: ${anchor}`),
   );
@@ -57,13 +60,13 @@ test("the element's styles use :has() only on the listed parts", () => {
 // Chromium cannot limit such a rule to a class, or to its own document: any insertion then restyles the parent's whole subtree,
 // or every `g` or `path` in it.
 test('no style sheet selects any element, group or path as the sibling of a tag', () => {
-  const sheets = ['.', '../app', '../docs'].flatMap((folder) =>
-    readdirSync(`${import.meta.dirname}/${folder}`, { recursive: true, encoding: 'utf8' })
+  const sheets = ['src', 'app', 'docs'].flatMap((folder) =>
+    readdirSync(at('www', folder), { recursive: true, encoding: 'utf8' })
       .filter((file) => file.endsWith('.css'))
       .map((file) => `${folder}/${file}`),
   );
   const hasRule = (file: string) =>
-    /(^|\s)(\*|[a-z]\w*) [+~] (\*|g|path)\s*[{,]/m.test(readFileSync(`${import.meta.dirname}/${file}`, 'utf8'));
-  expect(sheets).toContain('../app/landing/landing.css');
+    /(^|\s)(\*|[a-z]\w*) [+~] (\*|g|path)\s*[{,]/m.test(readFileSync(at('www', file), 'utf8'));
+  expect(sheets).toContain('app/landing/landing.css');
   expect(sheets.filter(hasRule)).toEqual([]);
 });

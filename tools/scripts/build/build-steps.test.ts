@@ -7,10 +7,10 @@ import type { AddressInfo } from 'node:net';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { LateManual } from './late-manual.mjs';
-import { at, sourceOf } from './paths.mjs';
+import { anyModule, at, sourceOf } from './paths.mjs';
 import { Progress } from './progress.mjs';
 import { run } from './run.mjs';
-import { forget, isCurrent, rebuild } from './stamp.mjs';
+import { fingerprint, forget, isCurrent, rebuild } from './stamp.mjs';
 import { step } from './step.mjs';
 
 async function serve(manual: LateManual) {
@@ -138,5 +138,8 @@ test.for([
 
 test('a module that the build names must exist', () => {
   expect(sourceOf('element/preload')).toBe(at('www/src/element/preload.ts'));
+  expect(anyModule('engine', 'element/preload').test(sourceOf('element/preload'))).toBe(true);
+  expect(() => anyModule('engine', 'element/renamed')).toThrow('which does not exist');
+  expect(() => fingerprint(['www/renamed'])).toThrow('www/renamed as an input');
   expect(() => sourceOf('element/renamed')).toThrow('www/src/element/renamed.ts, which does not exist');
 });

@@ -6,7 +6,7 @@ const COPY = '?own-copy';
 /**
  * Gives a module its own copy of the TypeScript modules and styles that it imports statically. Its callers must pass it only plain data.
  *
- * @param {string} path The end of the module's path.
+ * @param {string} path The module's id.
  * @returns {import('vite').Plugin}
  */
 export const ownCopy = (path) => ({
@@ -14,7 +14,7 @@ export const ownCopy = (path) => ({
   apply: 'build',
   enforce: 'pre',
   async resolveId(source, importer, { kind }) {
-    if (kind === 'dynamic-import' || !(importer?.endsWith(path) || importer?.endsWith(COPY))) return null;
+    if (kind === 'dynamic-import' || !(importer === path || importer?.endsWith(COPY))) return null;
     const resolved = await this.resolve(source, importer.replace(COPY, ''));
     if (resolved?.id.endsWith('.css?inline')) return resolved.id + COPY.replace('?', '&');
     return resolved?.id.endsWith('.ts') ? resolved.id + COPY : resolved;

@@ -21,6 +21,13 @@ export function sourceOf(module) {
   return file.replaceAll(sep, '/');
 }
 
+/**
+ * A pattern for the ids of these modules of www/src. It throws if one of them does not exist.
+ *
+ * @param {string[]} modules
+ */
+export const anyModule = (...modules) => new RegExp(`/src/(${modules.filter(sourceOf).join('|')})\\.ts$`);
+
 export const generated = at('www/src/generated');
 export const dist = at('dist');
 

@@ -7,9 +7,9 @@ import { at, root, target } from './paths.mjs';
 
 const UNTRACKED = new Set(['node_modules', 'target', 'dist', 'generated', '.git']);
 
-/** All files under a path, sorted; a path that does not exist gives none. */
+/** All files under a path, sorted. A missing input is an error, because its stamp would never become stale. */
 function filesUnder(path) {
-  if (!existsSync(path)) return [];
+  if (!existsSync(path)) throw new Error(`the build names ${relative(root, path)} as an input, which does not exist`);
   if (!statSync(path).isDirectory()) return [path];
   return readdirSync(path, { withFileTypes: true })
     .filter((entry) => !UNTRACKED.has(entry.name))

@@ -1,7 +1,9 @@
 // Every kind of run answers the views in the same way.
 
 import { existsSync, readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { sourceOf } from '../../../tools/scripts/build/paths.mjs';
 import { type Ability, atHead, type Run, type RunState } from '../engine/run.js';
 import { Cluster } from '../engine.js';
 import { en } from '../i18n/en/index.js';
@@ -118,14 +120,15 @@ test('a moment of a baseline design takes back the actions, unless it is refused
 
 test('the panels for servers, logs, events, causes and the diagram load no engine', () => {
   const panels = ['stage', 'inspector', 'logs', 'events', 'why', 'diagram'];
-  const files = new Set(panels.map((name) => new URL(`../panels/${name}/panel.ts`, import.meta.url).href));
+  const files = new Set(panels.map((name) => pathToFileURL(sourceOf(`panels/${name}/panel`)).href));
+  const loader = pathToFileURL(sourceOf('engine/load')).href;
   for (const file of files) {
     const imports = readFileSync(new URL(file), 'utf8').matchAll(
       /^(?:import|export) (?!type )[^;]*?'(\.[^']*)\.js';/gm,
     );
     for (const [, path] of imports) {
       const url = new URL(`${path}.ts`, file);
-      expect(existsSync(url) && !url.href.endsWith('/engine/load.ts'), `${file} imports ${path}`).toBe(true);
+      expect(existsSync(url) && url.href !== loader, `${file} imports ${path}`).toBe(true);
       files.add(url.href);
     }
   }

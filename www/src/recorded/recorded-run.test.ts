@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { anyModule, sourceOf } from '../../../tools/scripts/build/paths.mjs';
 import { Cluster, RaftError } from '../engine.js';
 import { en } from '../i18n/en/index.js';
 import { zh } from '../i18n/zh/index.js';
@@ -43,15 +44,16 @@ test('the example of the manual plays, with defaults for all that it leaves out'
 });
 
 test('the reader, the writer and the recorder import no wasm and no engine loader', () => {
-  const reached = new Set(['recorded/recorded-run.ts', 'recorded/record.ts']);
+  const reached = new Set(['recorded/recorded-run', 'recorded/record'].map(sourceOf));
   for (const file of reached) {
-    for (const [, path = ''] of read(`../${file}`).matchAll(/^(?:import|export) (?!type )[^;]*?from '(.*?)';/gm))
+    for (const [, path = ''] of readFileSync(file, 'utf8').matchAll(
+      /^(?:import|export) (?!type )[^;]*?from '(.*?)';/gm,
+    ))
       reached.add(posix.join(posix.dirname(file), path).replace(/\.js$/, '.ts'));
   }
-  expect(reached).toContain('engine/frame.ts');
-  expect([...reached].filter((file) => /glue|wasm|^engine(\.ts|\/(cluster|instance|module|load))/.test(file))).toEqual(
-    [],
-  );
+  expect(reached).toContain(sourceOf('engine/frame'));
+  const engine = anyModule('engine', 'engine/cluster', 'engine/instance', 'engine/module', 'engine/load');
+  expect([...reached].filter((file) => engine.test(file) || file.includes('/generated/'))).toEqual([]);
 });
 
 describe('a bad file is refused in both languages', () => {

@@ -18,7 +18,12 @@ export const RELEASES = [
 ] as const;
 export type Release = (typeof RELEASES)[number];
 
-const ENTRIES = import.meta.glob(['../engine.ts', '../workshop.ts', '../node.ts', '../devtools.ts']);
+const ENTRIES: Record<string, () => Promise<unknown>> = {
+  'raft-playground/engine': () => import('../engine.js'),
+  'raft-playground/workshop': () => import('../workshop.js'),
+  'raft-playground/node': () => import('../node.js'),
+  'raft-playground/devtools': () => import('../devtools.js'),
+};
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
 
 /** Runs a module's text in Node, with the package's entry points taken from the source. `scope` adds variables. */
@@ -26,7 +31,7 @@ export function runProgram(code: string, scope: Record<string, unknown> = {}): P
   const body = code
     .replace(/^import (\{[^}]*\}) from ('.*');/gm, 'const $1 = await load($2);')
     .replace(/^import (\w+) from ('.*');/gm, 'const { default: $1 } = await load($2);');
-  const load = (name: string) => ENTRIES[name.replace(/^raft-playground(.*)/, '..$1.ts')]?.() ?? import(name);
+  const load = (name: string) => ENTRIES[name]?.() ?? import(name);
   const variables = { load, console: { log() {}, table() {} }, ...scope };
   return (async () => AsyncFunction(...Object.keys(variables), body)(...Object.values(variables)))();
 }

@@ -1,7 +1,7 @@
 // The code of `raft-playground bake`.
 
 import { dirname, resolve } from 'node:path';
-import { at, dist } from '../paths.mjs';
+import { dist, sourceOf } from '../paths.mjs';
 
 /**
  * Bundles dist/baker.js, with the HTML parser. As an entry of the site's build, it would split the chunks that it shares with
@@ -9,7 +9,7 @@ import { at, dist } from '../paths.mjs';
  */
 export async function writeBaker() {
   const { build } = await import('vite');
-  const recorder = at('www/src/markdown/recorder.js');
+  const recorder = resolve(sourceOf('markdown/recorder').replace(/\.ts$/, '.js'));
   await build({
     configFile: false,
     logLevel: 'warn',
@@ -24,7 +24,7 @@ export async function writeBaker() {
     ],
     ssr: { noExternal: true },
     build: {
-      ssr: at('www/src/bake/index.ts'),
+      ssr: sourceOf('bake/index'),
       outDir: dist,
       emptyOutDir: false,
       minify: true,

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { flatImports } from '../flat-imports.mjs';
-import { dist, sourceOf } from '../paths.mjs';
+import { anyModule, dist, sourceOf } from '../paths.mjs';
 import { plainImports } from '../plain-imports.mjs';
 import { CSS_TARGET } from '../supported-browsers.mjs';
 import { translatedTexts } from '../translated-texts.mjs';
@@ -63,9 +63,12 @@ export async function writeLightScript() {
           // Each group also takes what its modules import, unless an earlier one has that.
           codeSplitting: {
             groups: [
-              { name: 'script', test: /\/src\/raft-playground\.ts$/ },
-              { name: 'figure', test: /\/shell\/recorded-figure\.ts$|\/i18n\/(numbers|ranges)\.ts$/ },
-              { name: 'drawings', test: /\/panels\/drawings\/(panel|parts|term-at)\.ts$/ },
+              { name: 'script', test: anyModule('raft-playground') },
+              { name: 'figure', test: anyModule('shell/recorded-figure', 'i18n/numbers', 'i18n/ranges') },
+              {
+                name: 'drawings',
+                test: anyModule('panels/drawings/panel', 'panels/drawings/parts', 'panels/drawings/term-at'),
+              },
             ],
           },
         },
