@@ -20,7 +20,7 @@ const endToEnd = (name: string, browser: 'chromium' | 'firefox') => ({
     // For the posters that tests bake.
     css: { include: [/\.css\?raw$/] },
     // One server and one Chromium for all files. Firefox is started for each file.
-    environment: './e2e/environment.ts',
+    environment: './e2e/support/environment.ts',
     environmentOptions: { browser },
     isolate: false,
     // Two cores have room for two Chromiums, or for one Firefox, which needs more of them.
@@ -85,7 +85,7 @@ export default defineConfig({
           name: 'package',
           root: 'www',
           include: ['consumers/*.spec.ts'],
-          globalSetup: './consumers/tarball.ts',
+          globalSetup: './consumers/support/tarball.ts',
           maxWorkers: 2,
           sequence: { groupOrder: 3 },
           ...TIME_LIMITS,

@@ -7,9 +7,9 @@ import { beforeAll, expect, test } from 'vitest';
 import { at } from '../../tools/scripts/build/paths.mjs';
 import { POLICY } from '../../tools/scripts/site/policy.mjs';
 import type { RaftPlayground } from '../src/raft-playground.js';
-import { downloadsOf, expectBakedPostToWork, showFigures } from './baked.js';
-import { serve, visit } from './browser.js';
-import { Project } from './project.js';
+import { downloadsOf, expectBakedPostToWork, showFigures } from './support/baked.js';
+import { serve, visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 const HEAD = '<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,">';
 const TEXT = 'servers 3\nelect S1\nwrite x = 1\n&gt; S1 leads.';

@@ -4,10 +4,10 @@ import { existsSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { dist } from '../../tools/scripts/build/paths.mjs';
-import { saved } from '../e2e/saving.js';
-import { serve, visit } from './browser.js';
-import { need, titled, withMkDocs, write } from './generator-setup.js';
-import { Project } from './project.js';
+import { saved } from '../e2e/support/saving.js';
+import { serve, visit } from './support/browser.js';
+import { need, titled, withMkDocs, write } from './support/generator-setup.js';
+import { Project } from './support/project.js';
 
 /** It has the syntax of Markdown, MDX, Vue, Liquid, Nunjucks and Hugo, and gives the file a Chinese name. */
 const TITLE = '选举 {{ a }} {% b %} {#c#} "d" <e> & $& *f* >}}';

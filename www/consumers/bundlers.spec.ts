@@ -3,8 +3,8 @@
 import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { expectAppToWork, serve } from './browser.js';
-import { Project } from './project.js';
+import { expectAppToWork, serve } from './support/browser.js';
+import { Project } from './support/project.js';
 
 /** A bundler that follows URLs copies the three modules as files, and leaves the debug module out. */
 async function expectWasmFiles(folder: string): Promise<void> {

@@ -6,13 +6,13 @@ import { dirname, join, relative } from 'node:path';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
 import { PACKS_FOLDER } from '../../tools/scripts/build/offline-packs.mjs';
 import { dist, root } from '../../tools/scripts/build/paths.mjs';
-import { ready } from '../e2e/element.js';
-import { startStaticHost } from '../e2e/static-host.js';
+import { ready } from '../e2e/support/element.js';
+import { startStaticHost } from '../e2e/support/static-host.js';
 import { RaftContrast } from '../src/raft-contrast.js';
 import { RaftPlayground } from '../src/raft-playground.js';
 import { TEST_MS } from '../src/testing/time-limits.js';
-import { visit } from './browser.js';
-import { Project } from './project.js';
+import { visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 const filesIn = (folder: string) =>
   readdirSync(folder, { recursive: true, withFileTypes: true })

@@ -4,8 +4,8 @@ import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { RaftPlayground } from '../src/raft-playground.js';
-import { expectFiguresToPlay, serve, visit } from './browser.js';
-import { Project } from './project.js';
+import { expectFiguresToPlay, serve, visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 const HEAD = '<!doctype html><link rel="icon" href="data:,">';
 

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { Project } from './project.js';
+import { Project } from './support/project.js';
 
 const COMMANDS = ['compile', 'record', 'picture'];
 

@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
-import { showFigures } from './baked.js';
-import { serve, visit } from './browser.js';
-import { Project } from './project.js';
+import { showFigures } from './support/baked.js';
+import { serve, visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 /** `heights` has those of the figures of `texts`, by the kind of page and the width of its column. */
 const { texts, heights } = JSON.parse(

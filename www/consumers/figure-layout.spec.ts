@@ -4,9 +4,9 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { RaftPlayground } from '../src/raft-playground.js';
-import { showFigures } from './baked.js';
-import { serve, visit } from './browser.js';
-import { Project } from './project.js';
+import { showFigures } from './support/baked.js';
+import { serve, visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 const TEXT = 'servers 3\nelect S1\nwrite x = 1\ncrash S1\nelect S2\n> S2 leads, and has the write.';
 const fence = (text: string) => `<pre><code class="language-raft">${text}</code></pre>`;

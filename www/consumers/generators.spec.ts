@@ -7,11 +7,11 @@ import { describe, expect, test } from 'vitest';
 import { at } from '../../tools/scripts/build/paths.mjs';
 import { ask } from '../../tools/scripts/build/run.mjs';
 import { blocksOf } from '../../tools/scripts/docs/source.mjs';
-import { expectBakedPostToWork, showFigures } from './baked.js';
-import { serve, visit } from './browser.js';
-import { need, titled, withMkDocs, write } from './generator-setup.js';
-import { expectPostToPlay } from './posts.js';
-import { Project } from './project.js';
+import { expectBakedPostToWork, showFigures } from './support/baked.js';
+import { serve, visit } from './support/browser.js';
+import { need, titled, withMkDocs, write } from './support/generator-setup.js';
+import { expectPostToPlay } from './support/posts.js';
+import { Project } from './support/project.js';
 
 const DOC = 'docs/generators.md';
 const LINES = (await readFile(at(DOC), 'utf8')).split('\n');

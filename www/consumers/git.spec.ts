@@ -6,8 +6,8 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { root, target } from '../../tools/scripts/build/paths.mjs';
 import { ask } from '../../tools/scripts/build/run.mjs';
-import { expectFiguresToPlay, serve, visit } from './browser.js';
-import { Project } from './project.js';
+import { expectFiguresToPlay, serve, visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 /**
  * Kept between runs, for the build tools that cargo compiles. The repository's own folder would not help: the clone's path is among

@@ -8,7 +8,7 @@ import { text } from 'node:stream/consumers';
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { supportedGo } from '../../bin/go-test/toolchain.mjs';
 import { at } from '../../tools/scripts/build/paths.mjs';
-import { Project } from './project.js';
+import { Project } from './support/project.js';
 
 const TESTS = `package raft
 import ("fmt"; "os"; "runtime"; "syscall"; "testing"; "time")

@@ -4,8 +4,8 @@ import { cp, writeFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { lessonAddress } from '../../bin/go-test/report.mjs';
 import { STALE_APPEND, traceOf } from '../src/testing/go-traces.js';
-import { visit } from './browser.js';
-import { Project } from './project.js';
+import { visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 const SCRIPT = `#!/usr/bin/env node
 import { draw, open } from '../raft-playground/bin/go-test/draw.mjs';

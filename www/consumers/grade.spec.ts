@@ -9,7 +9,7 @@ import { blocksOf } from '../../tools/scripts/docs/source.mjs';
 import { readFailureFile } from '../app/build/read-failure-file.js';
 import { replay } from '../src/grader/replay.js';
 import { assemble, moduleNode } from '../src/grader/testing/modules.js';
-import { Project } from './project.js';
+import { Project } from './support/project.js';
 
 const solution = (stage: number) => readFileSync(at(`content/solutions/stage-${stage}.js`), 'utf8');
 const example = (language: string, text: string) =>

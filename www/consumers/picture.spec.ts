@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { beforeAll, expect, test } from 'vitest';
 import { at } from '../../tools/scripts/build/paths.mjs';
-import { serve, visit } from './browser.js';
-import { Project } from './project.js';
+import { serve, visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 const TEXT = 'servers 3\nelect S1\n> Elected.\ncrash S1\n> Gone <b>&';
 const fence = (text: string) => `\`\`\`raft\n${text}\n\`\`\`\n`;

@@ -3,9 +3,9 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import type { Locator } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { downloadsOf, showFigures } from './baked.js';
-import { serve, visit } from './browser.js';
-import { Project } from './project.js';
+import { downloadsOf, showFigures } from './support/baked.js';
+import { serve, visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 const pageWith = (options: string) => `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,">
   <meta name="viewport" content="width=device-width"><pre><code class="language-raft">servers 5

@@ -6,8 +6,8 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { blocksOf } from '../../tools/scripts/docs/source.mjs';
 import type { RaftPlayground } from '../src/raft-playground.js';
-import { serve, visit } from './browser.js';
-import { Project } from './project.js';
+import { serve, visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 const REACT = ['react@19.2.9', 'react-dom@19.2.9', '@mdx-js/react@3.1.1'];
 const POST = await readFile(join(import.meta.dirname, 'apps/post.md'), 'utf8');

@@ -3,8 +3,8 @@
 import { rename, rm, writeFile } from 'node:fs/promises';
 import { get } from 'node:http';
 import { beforeAll, expect, test } from 'vitest';
-import { visit } from './browser.js';
-import { Project } from './project.js';
+import { visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 const story = (caption: string) => `servers 3\nelect S1\n> ${caption}`;
 

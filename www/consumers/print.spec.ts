@@ -4,8 +4,8 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
 import type { RaftPlayground } from '../src/raft-playground.js';
-import { serve, visit } from './browser.js';
-import { Project } from './project.js';
+import { serve, visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 const HEAD =
   '<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="data:,"><main style="max-width: 680px">';

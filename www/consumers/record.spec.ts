@@ -6,8 +6,8 @@ import { promisify } from 'node:util';
 import { beforeAll, expect, test } from 'vitest';
 import { raftSim } from '../../tools/scripts/build/paths.mjs';
 import { RecordedRun } from '../src/recorded/recorded-run.js';
-import { serve, visit } from './browser.js';
-import { Project } from './project.js';
+import { serve, visit } from './support/browser.js';
+import { Project } from './support/project.js';
 
 const TEXT = 'servers 3\nelect S1\n\nwrite x = 1\n> <i>S1</i> commits "{{ x }}".';
 

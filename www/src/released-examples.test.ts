@@ -1,4 +1,4 @@
-// The programs and documents in the docs of each release do what those docs say. Pages are in e2e/released-pages.spec.ts.
+// The programs and documents in the docs of each release do what those docs say. Pages are in e2e/releases/released-pages.spec.ts.
 
 import { describe, expect, test } from 'vitest';
 import { Cluster } from './engine.js';

@@ -1,4 +1,4 @@
-// The workshop without a worker: verdicts, numbers and errors. `www/e2e/workshop.spec.ts` sees it in a page.
+// The workshop without a worker: verdicts, numbers and errors. `www/e2e/lab/workshop.spec.ts` sees it in a page.
 
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';

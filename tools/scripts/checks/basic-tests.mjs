@@ -78,14 +78,26 @@ export const BASIC_UNIT_TESTS = [
 
 /** @type {[file: string, title: string][]} */
 export const BASIC_BROWSER_TESTS = [
-  ['e2e/site.spec.ts', '/#sandbox loads under a sub-path and a strict content security policy'],
-  ['e2e/site.spec.ts', '/blog-post.html loads under a sub-path and a strict content security policy'],
-  ['e2e/sandbox-controls.spec.ts', 'Next change tells an election in three presses, and says when nothing changes'],
-  ['e2e/sandbox.spec.ts', 'after a snapshot, a new server gets InstallSnapshot'],
-  ['e2e/sandbox.spec.ts', 'a joint change goes from three voters to five'],
-  ['e2e/share.spec.ts', 'the copied link says its length and opens the run at its moment with what was selected'],
-  ['e2e/lesson.spec.ts', 'a lesson steps on and back, asks first, runs without its rule, and takes a learner back'],
-  ['e2e/html-file.spec.ts', 'a run becomes a file that plays offline, and reopens with its captions'],
-  ['e2e/console.spec.ts', 'a lesson has the console API'],
-  ['e2e/debug-run.spec.ts', 'Play stops at each truncation of Figure 8, once with a condition, and never in a seek'],
+  ['e2e/site/site.spec.ts', '/#sandbox loads under a sub-path and a strict content security policy'],
+  ['e2e/site/site.spec.ts', '/blog-post.html loads under a sub-path and a strict content security policy'],
+  [
+    'e2e/sandbox/sandbox-controls.spec.ts',
+    'Next change tells an election in three presses, and says when nothing changes',
+  ],
+  ['e2e/sandbox/sandbox.spec.ts', 'after a snapshot, a new server gets InstallSnapshot'],
+  ['e2e/sandbox/sandbox.spec.ts', 'a joint change goes from three voters to five'],
+  [
+    'e2e/sandbox/share.spec.ts',
+    'the copied link says its length and opens the run at its moment with what was selected',
+  ],
+  [
+    'e2e/course/lesson.spec.ts',
+    'a lesson steps on and back, asks first, runs without its rule, and takes a learner back',
+  ],
+  ['e2e/embed-builder/html-file.spec.ts', 'a run becomes a file that plays offline, and reopens with its captions'],
+  ['e2e/devtools/console.spec.ts', 'a lesson has the console API'],
+  [
+    'e2e/devtools/debug-run.spec.ts',
+    'Play stops at each truncation of Figure 8, once with a condition, and never in a seek',
+  ],
 ];

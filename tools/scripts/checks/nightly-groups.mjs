@@ -34,11 +34,11 @@ export const NIGHTLY_GROUPS = {
   },
   async readable(args) {
     await buildFor('chromium');
-    return vitest('e2e', 'nightly', ['e2e/readable.spec.ts', ...args]);
+    return vitest('e2e', 'nightly', ['e2e/course/readable.spec.ts', ...args]);
   },
   async visitor(args) {
     await buildFor('chromium');
-    return vitest('e2e', 'nightly', ['e2e/visitor.spec.ts', ...args]);
+    return vitest('e2e', 'nightly', ['e2e/visitor/visitor.spec.ts', ...args]);
   },
   generators: inConsumers('consumers/generators.spec.ts', 'consumers/plugins.spec.ts', 'consumers/blogs.spec.ts'),
   async go(args) {

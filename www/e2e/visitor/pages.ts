@@ -2,8 +2,8 @@
 
 import type { Locator, Page } from 'playwright-core';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { drawn, openPanel } from '../element.js';
-import { followBarLink } from '../site-bar.js';
+import { drawn, openPanel } from '../support/element.js';
+import { followBarLink } from '../support/site-bar.js';
 import { marksIn, type Piece } from './model.js';
 
 /** Neither can be solved without a wait, and the visitor never waits. */

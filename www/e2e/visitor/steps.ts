@@ -4,8 +4,8 @@ import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { learnPath } from '../../../tools/scripts/site/page.mjs';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { replaceText } from '../builder-text.js';
-import { clickControl, openLayout, openPanel, openRequestForm } from '../element.js';
+import { replaceText } from '../support/builder-text.js';
+import { clickControl, openLayout, openPanel, openRequestForm } from '../support/element.js';
 import {
   arrive,
   attemptOffers,

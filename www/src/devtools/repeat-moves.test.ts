@@ -1,4 +1,4 @@
-// Staging moves with breakpoints in Rust. e2e/debug-hits.spec.ts has the page and a real debugger.
+// Staging moves with breakpoints in Rust. e2e/devtools/debug-hits.spec.ts has the page and a real debugger.
 
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { attach } from '../devtools.js';

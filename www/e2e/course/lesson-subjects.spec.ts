@@ -1,0 +1,64 @@
+// On a phone, the picture has the thing that a step's text or question names.
+
+import type { Locator, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { useSite } from '../support/harness.js';
+
+const site = useSite();
+
+async function open(
+  path: string,
+  reducedMotion: 'reduce' | 'no-preference' = 'reduce',
+): Promise<{ page: Page; figure: Locator }> {
+  const { page } = await site.visit(`learn/${path}`, { viewport: { width: 390, height: 664 }, reducedMotion });
+  const figure = page.locator('main > [layout="lesson"]');
+  await figure.locator('.moment[aria-current="step"]').waitFor({ state: 'attached' });
+  return { page, figure };
+}
+
+const cellsWith = (cells: Locator, hasText: string): Promise<(string | undefined)[]> =>
+  cells.filter({ hasText, visible: true }).evaluateAll((all) => all.map((cell) => cell.dataset.at));
+
+test('an unfinished write shows the read of 2 and the later read of 1', async () => {
+  const { figure } = await open('read-write-quorums.html#variant=unfinished-write&step=3');
+  const history = figure.locator('.view[data-view="history"]');
+  for (const result of [/→ ?2/, /→ ?1/]) await history.getByText(result).filter({ visible: true }).first().waitFor();
+});
+
+test.for(['reduce', 'no-preference'] as const)('with motion "%s", the no-op covers no vote', async (motion) => {
+  const { figure } = await open('first-election.html#step=4', motion);
+  await expect
+    .poll(() => figure.locator('[data-message] .label:not(.left-out)').allTextContents())
+    .toEqual(Array(4).fill('+1'));
+  const overlaps = () =>
+    figure.locator('[data-message] .shape').evaluateAll((shapes) => {
+      const boxes = shapes.map((shape) => shape.getBoundingClientRect());
+      const meet = (a: DOMRect, b: DOMRect) =>
+        Math.min(a.right - b.left, b.right - a.left, a.bottom - b.top, b.bottom - a.top) > 2;
+      return boxes.map((a) => boxes.some((b) => a !== b && meet(a, b)));
+    });
+  await expect.poll(overlaps).toEqual(Array(6).fill(false));
+});
+
+test('the question about x = 1 shows who has it, and Back shows the partition again', async () => {
+  const { page, figure } = await open('quorum-overlap.html#step=3');
+  await page.locator('.controls > .next').click();
+  await expect.poll(() => cellsWith(figure.locator('.log-cell'), 'x=1')).toEqual(['1:2:2', '2:2:2', '3:2:2']);
+  await page.getByRole('button', { name: 'Back', exact: true }).click();
+  await figure.locator('[data-server="1"]').waitFor();
+});
+
+test.for([2, 4])('at step %i of a lost majority, both copies of x = 2 are struck through', async (step) => {
+  const { figure } = await open(`majority-lost.html#step=${step}`);
+  const lost = figure.locator('.log-cell:has(.destroyed .struck)');
+  await expect.poll(() => cellsWith(lost, 'x=2')).toEqual(['1:3:3', '2:3:3']);
+  await expect.poll(() => cellsWith(lost, 'x=1')).toEqual(['1:2:2', '2:2:2']);
+});
+
+test("a lost majority says what etcd's flag does, and links its guide", async () => {
+  const { page } = await open('majority-lost.html#step=takeaway');
+  await page.locator('.takeaway a[href^="https://etcd.io/"]').waitFor();
+  await expect
+    .poll(() => page.locator('.step p', { hasText: '--force-new-cluster' }).textContent())
+    .toMatch(/replaces the membership.*discourages/);
+});

@@ -1,0 +1,238 @@
+// The builder's GIF and video. The files are read back with the browser's own decoders.
+
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import type { RaftPlayground } from '../../src/raft-playground.js';
+import { faults } from '../support/axe.js';
+import { useSite, type Visit } from '../support/harness.js';
+import { saved } from '../support/saving.js';
+
+const site = useSite();
+
+const SCRIPT = 'servers 3\nelect S1\n> Elected.\nwrite x = 1\n> <b>Written</b> & committed.\ncrash S1\n> Crashed.';
+const SHORT = { script: SCRIPT, start: '1', end: '2' };
+
+async function builder(options: Record<string, string>): Promise<Visit> {
+  const visit = await site.visit(`embed-builder.html#${new URLSearchParams(options)}`);
+  await visit.page.locator('[name="tab"][value="film"]').check();
+  return visit;
+}
+const button = (page: Page, name: string) => page.locator(`[data-film="${name}"]`);
+const status = (page: Page) => page.locator('#film-status');
+
+/** For each frame: its duration, its background, and how many pixels differ from that in the views and in the caption. */
+async function decodeGif(page: Page, bytes: Buffer) {
+  return page.evaluate(async (base64) => {
+    const decoder = new ImageDecoder({
+      type: 'image/gif',
+      data: Uint8Array.from(atob(base64), (c) => c.charCodeAt(0)),
+    });
+    await Promise.all([decoder.tracks.ready, decoder.completed]);
+    const frames = [];
+    for (let frameIndex = 0; frameIndex < (decoder.tracks.selectedTrack?.frameCount ?? 0); frameIndex++) {
+      const { image } = await decoder.decode({ frameIndex });
+      const { displayWidth: width, displayHeight: height } = image;
+      const pen = new OffscreenCanvas(width, height).getContext('2d') as OffscreenCanvasRenderingContext2D;
+      pen.drawImage(image, 0, 0);
+      const pixels = new Uint32Array(pen.getImageData(0, 0, width, height).data.buffer);
+      const ink = (from: number, to?: number) =>
+        pixels.slice(from * width, to && to * width).filter((pixel) => pixel !== pixels[0]).length;
+      const ms = (image.duration ?? 0) / 1_000;
+      frames.push({ width, height, ms, red: (pixels[0] ?? 0) & 255, views: ink(0, -75), caption: ink(-75) });
+      image.close();
+    }
+    return frames;
+  }, bytes.toString('base64'));
+}
+
+/** The texts that are painted on canvases from here on. */
+async function watchTexts(page: Page): Promise<() => Promise<string[]>> {
+  const texts = await page.evaluateHandle(() => {
+    const seen: string[] = [];
+    const { prototype } = OffscreenCanvasRenderingContext2D;
+    const { fillText } = prototype;
+    prototype.fillText = function (text, x, y) {
+      const isInside = x + this.measureText(text).width <= this.canvas.width && y < this.canvas.height;
+      if (isInside) seen.push(text);
+      fillText.call(this, text, x, y);
+    };
+    return seen;
+  });
+  return () => texts.jsonValue();
+}
+
+test('a GIF marks the commands that its logs have no room for', async () => {
+  const writes = Array.from({ length: 12 }, (_, i) => `write account${i} = ${1000 + i}`).join('\n');
+  const script = `servers 5\nelect S1\n${writes}\n> Written.\nwait 10ms\n> Later.`;
+  const { page } = await builder({ script, start: '1', end: '2' });
+  const texts = await watchTexts(page);
+  await saved(button(page, 'gif'));
+  await expect(texts()).resolves.toContain('…');
+});
+
+test('a GIF plays from start to end, holds its captions, and is the same each time', { tags: 'quick' }, async () => {
+  const { page, problems } = await builder(SHORT);
+  const texts = await watchTexts(page);
+  const { name, bytes } = await saved(button(page, 'gif'));
+  expect(name).toMatch(/\.gif$/);
+  await expect.poll(() => status(page).textContent()).toContain(`Saved ${name}: 680 × `);
+  const captions = new Set((await texts()).filter((text) => text.endsWith('.')));
+  expect([...captions]).toEqual(['Elected.', '<b>Written</b> & committed.']);
+
+  const frames = await decodeGif(page, bytes);
+  const first = frames[0];
+  const last = frames.at(-1);
+  expect(first).toMatchObject({ width: 680, height: 336, ms: 1_600 });
+  expect(last?.ms).toBe(2_600);
+  expect(first?.red).toBeGreaterThan(240);
+  expect(first?.caption).toBeGreaterThan(100);
+  expect(last?.caption).toBeGreaterThan(2 * (first?.caption ?? 0));
+  expect(new Set(frames.slice(1, -1).map(({ ms }) => ms))).toEqual(new Set([50]));
+  expect(new Set(frames.map(({ views }) => views)).size).toBeGreaterThan(5);
+  // The first caption goes when the picture moves on, and leaves no trace.
+  expect(frames.at(-2)?.caption).toBe(0);
+
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const again = await saved(button(page, 'gif'));
+  expect(again.bytes.equals(bytes)).toBe(true);
+  await expect.poll(() => page.locator('raft-playground').count()).toBe(1);
+  expect(problems).toEqual([]);
+});
+
+test('a GIF counts its captions, and its title adds as many lines as it needs', async () => {
+  const filmOf = async (lines: string) => {
+    const { page, problems } = await builder({ script: `${lines}\n${SCRIPT}`, start: '2' });
+    const texts = await watchTexts(page);
+    const [frame] = await decodeGif(page, (await saved(button(page, 'gif'))).bytes);
+    expect(problems).toEqual([]);
+    return { height: frame?.height, texts: [...new Set(await texts())] };
+  };
+  const title = `A <b>long</b> title${' that goes on'.repeat(7)}`;
+  const plain = await filmOf(`title ${title}`);
+  expect(plain.height).toBe(336);
+  expect(plain.texts.filter((text) => / of \d|title/.test(text))).toEqual(['2 of 3', '3 of 3']);
+  expect(plain.texts).toContain('Logs');
+
+  const titled = await filmOf(`title ${title}\nshow title ring logs caption`);
+  expect(titled.height).toBe(336 + 6 + 2 * 20);
+  expect(titled.texts.join(' ')).toContain(title);
+  expect(titled.texts).toEqual(expect.arrayContaining(['2 of 3', '3 of 3']));
+});
+
+test('a poster has the title, and each line of a caption as one text, whatever names it has', async () => {
+  const script = 'title Failover\nservers 3\nelect S1\n> S1 leads S2 and S3 to x = 1.\ncrash S1\n> Then S1 crashes.';
+  const { page } = await site.visit(
+    `embed.html#${new URLSearchParams({ script, show: 'title ring caption', start: '1' })}`,
+  );
+  const figure = page.locator('raft-playground');
+  await figure.locator('[data-mention]').first().waitFor();
+  const svg = await figure.evaluate((element: RaftPlayground) => element.poster());
+  expect(svg).toContain('>Failover</text>');
+  expect(svg).toContain('>S1 leads S2 and S3 to x = 1.</text>');
+  await figure.evaluate((element: RaftPlayground) => element.goTo(2));
+  await expect.poll(() => figure.locator('[part="caption"]').textContent()).toBe('Then S1 crashes.');
+});
+
+test('the GIF of a captioned run is named after its title, and has a caption in every frame', async () => {
+  const { page } = await site.visit(
+    'embed-builder.html#servers=3&title=A+vote&caption=100ms+Calm.&caption=400ms+Elected.&start=1',
+  );
+  await page.locator('[name="tab"][value="film"]').check();
+  const texts = await watchTexts(page);
+  const { name, bytes } = await saved(button(page, 'gif'));
+  expect(name).toBe('A-vote.gif');
+  await expect(texts()).resolves.toContain('Earlier:');
+  const frames = await decodeGif(page, bytes);
+  expect(frames.filter(({ caption }) => caption === 0)).toEqual([]);
+});
+
+test('a long Chinese caption is wrapped and shown whole, in the chosen theme and width', async () => {
+  const caption = `${'新的领导者覆盖了“未提交”的日志条目，'.repeat(9)}${'w'.repeat(70)}。`;
+  const script = `servers 3\nelect S1\n> ${caption}`;
+  const { page, problems } = await builder({ script, start: '1', end: '1', theme: 'dark', lang: 'zh' });
+  await page.locator('[name="width"][value="phone"]').check();
+  const texts = await watchTexts(page);
+  const frames = await decodeGif(page, (await saved(button(page, 'gif'))).bytes);
+  expect(frames).toMatchObject([{ width: 360, ms: 15_600 }]);
+  expect(frames[0]?.red).toBeLessThan(60);
+  await expect.poll(async () => (await texts()).join('')).toContain(caption);
+  expect(problems).toEqual([]);
+});
+
+for (const format of ['mp4', 'webm']) {
+  test(`the ${format} plays, or the page says that the browser cannot encode it`, async () => {
+    const { page, problems } = await builder(SHORT);
+    await page.locator('[name="width"][value="phone"]').check();
+    const config = { codec: format === 'mp4' ? 'avc1.64001f' : 'vp8', width: 720, height: 1_084 };
+    if (!(await page.evaluate(async (one) => (await VideoEncoder.isConfigSupported(one)).supported, config))) {
+      await button(page, format).click();
+      return status(page).getByText('cannot encode this figure').waitFor();
+    }
+    const { name, bytes } = await saved(button(page, format));
+    expect(name.endsWith(`.${format}`)).toBe(true);
+    expect(problems).toEqual([]);
+    // The site's policy allows no video from a blob.
+    await page.goto('about:blank');
+    const video = await page.evaluate(async (base64) => {
+      const video = document.createElement('video');
+      video.src = URL.createObjectURL(new Blob([Uint8Array.from(atob(base64), (c) => c.charCodeAt(0))]));
+      await new Promise((onloadeddata, onerror) => Object.assign(video, { onloadeddata, onerror }));
+      await new Promise((onseeked) => Object.assign(video, { onseeked, currentTime: video.duration - 0.1 }));
+      const { videoWidth: width, videoHeight: height, duration } = video;
+      const pen = new OffscreenCanvas(width, height).getContext('2d') as OffscreenCanvasRenderingContext2D;
+      pen.drawImage(video, 0, 0);
+      const reds = pen.getImageData(0, 0, width, height).data.filter((_, i) => i % 4 === 0);
+      return { width, duration, background: reds[0], dark: reds.filter((red) => red < 100).length };
+    }, bytes.toString('base64'));
+    expect(video.width).toBe(720);
+    expect(video.duration).toBeGreaterThan(4.2);
+    expect(video.background).toBeGreaterThan(240);
+    expect(video.dark).toBeGreaterThan(1_000);
+  });
+}
+
+test('a frame has the outline of a highlighted entry, and a diagram that stays in its view', async () => {
+  const { page } = await site.visit('embed.html#scenario=split-brain&show=logs+diagram&start=2&highlight=S1%233');
+  await page.locator('.log-cell.highlighted').first().waitFor();
+  const drawn = await page.locator('raft-playground').evaluate(async (element: RaftPlayground) => {
+    const root = element.shadowRoot as ShadowRoot;
+    const svg = await element.poster();
+    const { bottom } = (root.querySelector('[data-view="diagram"]') as Element).getBoundingClientRect();
+    const labels = [...svg.matchAll(/<text transform="matrix\([^)]* ([\d.]+)\)"[^>]* y="([\d.]+)"[^>]*>S5</g)];
+    return {
+      svg,
+      accent: getComputedStyle(root.querySelector('.log-cell.highlighted .entry') as Element).outlineColor,
+      room: bottom - Math.max(...labels.map(([, top, y]) => Number(top) + Number(y))),
+    };
+  });
+  expect(drawn.svg).toContain(`stroke="${drawn.accent}" stroke-width="2" stroke-dasharray="4 3"`);
+  expect(drawn.room).toBeGreaterThan(0);
+  expect(drawn.room).toBeLessThan(60);
+});
+
+test('an export shows its progress and can be cancelled', async () => {
+  const { page, problems } = await builder({ scenario: 'figure-8', speed: '0.01' });
+  const downloads: unknown[] = [];
+  page.on('download', (download) => downloads.push(download));
+  await button(page, 'gif').click();
+  await page.locator('.film progress:not([value="0"])').waitFor();
+  await page.keyboard.press('Enter');
+  await status(page).getByText('Cancelled.').waitFor();
+  await expect.poll(() => page.locator('[data-film="gif"]:focus').count()).toBe(1);
+  await expect.poll(() => page.locator('raft-playground').count()).toBe(1);
+  await expect.poll(() => faults(page)).toEqual([]);
+  expect([...downloads, ...problems]).toEqual([]);
+});
+
+test('the page says when the browser has no codec or no video encoder, and when there is nothing to play', async () => {
+  const { page } = await builder(SHORT);
+  await page.evaluate(() => Object.assign(VideoEncoder, { isConfigSupported: async () => ({ supported: false }) }));
+  await button(page, 'mp4').click();
+  await status(page).getByText('cannot encode this figure as MP4').waitFor();
+
+  await page.evaluate(() => Reflect.deleteProperty(globalThis, 'VideoEncoder') && location.assign('#servers=3'));
+  await page.getByText('cannot encode video here').waitFor();
+  await expect.poll(() => button(page, 'webm').isDisabled()).toBe(true);
+  await button(page, 'gif').click();
+  await status(page).getByText('nothing to play').waitFor();
+});

@@ -1,0 +1,76 @@
+// The files of dist/ as programs without a page load them.
+
+import { execFile } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, test } from 'vitest';
+import { dist, root } from '../../../tools/scripts/build/paths.mjs';
+
+/** Runs a module in a Node of its own, with nothing of a browser in it; resolves to what it printed. */
+async function inNode(code: string): Promise<string> {
+  const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', code]);
+  return stdout.trim();
+}
+
+async function entryPoints(): Promise<string[]> {
+  const { exports } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
+  return Object.values<string | { default: string }>(exports)
+    .map((target) => (typeof target === 'string' ? target : target.default))
+    .filter((file) => /^\.\/dist\/[\w-]+\.js$/.test(file));
+}
+
+test('each built entry point exports the names of its source and no others', { tags: 'quick' }, async () => {
+  const files = await entryPoints();
+  expect(files).toContain('./dist/engine.js');
+  for (const file of files) {
+    const code = `console.log(Object.keys(await import(${JSON.stringify(join(root, file))})).join());`;
+    // The entry point `build` has another file name, because build.html has that one.
+    const name = basename(file, '.js').replace('grader', 'build');
+    const source = await import(join(root, 'www/src', `${name}.ts`));
+    const printed = await inNode(code);
+    expect(printed.split(',').sort(), file).toEqual(Object.keys(source).sort());
+  }
+});
+
+test('the built element can be imported on a server', async () => {
+  const code = `
+    const { RaftPlayground } = await import(${JSON.stringify(join(dist, 'raft-playground.js'))});
+    console.log(RaftPlayground.observedAttributes.join());`;
+  await expect(inNode(code)).resolves.toContain('scenario');
+});
+
+test('each entry point can be imported on a server that has loaded Lit', { tags: 'quick' }, async () => {
+  const files = (await entryPoints()).map((file) => join(root, file));
+  const code = `
+    await import('lit');
+    for (const file of ${JSON.stringify(files)}) await import(file);
+    console.log(typeof document, typeof customElements.get('raft-playground'), typeof customElements.get('raft-contrast'));`;
+  await expect(inNode(code)).resolves.toBe('undefined function function');
+});
+
+test('the built engine runs, exports and checks consistency in Node', async () => {
+  const code = `
+    const { Cluster } = await import(${JSON.stringify(join(dist, 'engine.js'))});
+    const cluster = await Cluster.create({ servers: 3, seed: 1 });
+    cluster.runUntil({ type: 'leader' });
+    const diagram = await cluster.export('mermaid');
+    console.log(diagram.split('\\n')[0]);
+    process.exit(0);`;
+  await expect(inNode(code)).resolves.toContain('sequenceDiagram');
+});
+
+test('the built workshop checks a history in Node', async () => {
+  const operations = [
+    { id: 0, client: 0, op: 'write', key: 'r', value: 1, call: 0, return: 2, status: 'ok', result: null },
+    { id: 1, client: 1, op: 'read', key: 'r', value: null, call: 3, return: 4, status: 'ok', result: 0 },
+  ];
+  const lines = [{ type: 'history', name: 'stale', model: 'cas-register', initial: 0 }, ...operations];
+  const text = lines.map((line) => JSON.stringify(line)).join('\n');
+  const code = `
+    const { Workshop } = await import(${JSON.stringify(join(dist, 'workshop.js'))});
+    const checked = await new Workshop().check(${JSON.stringify(text)}, {});
+    console.log(JSON.stringify(checked));
+    process.exit(0);`;
+  await expect(inNode(code)).resolves.toContain('"level":"linearizable","verdict":"violated"');
+});

@@ -1,0 +1,73 @@
+// What the cells of the logs show in lessons and figures.
+
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { useSite } from '../support/harness.js';
+
+const site = useSite();
+const PHONE = { viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' } as const;
+
+async function openFigure(source: string, attributes: Record<string, string> = {}): Promise<Page> {
+  const { page } = await site.visit('host-page.html', PHONE);
+  await page.evaluate(
+    (all) => {
+      const figure = document.createElement('raft-playground');
+      for (const [name, value] of Object.entries(all)) figure.setAttribute(name, value);
+      document.body.replaceChildren(figure);
+    },
+    { source, start: '1', show: 'ring logs caption', ...attributes },
+  );
+  return page;
+}
+
+const commandsOf = (page: Page, server: number) =>
+  page.locator(`[data-at^="${server}:"] .entry-text`).allTextContents();
+
+test.each([390, 1366])('at %i px, equal logs line up although some have overwritten entries', async (width) => {
+  const { page } = await site.visit('learn/figure-8.html#step=6', { ...PHONE, viewport: { width, height: 664 } });
+  const rows = page.locator('main > [layout="lesson"] .log-view tbody tr');
+  await rows.locator('[data-at="1:3:3"] .overwritten').waitFor();
+  const layouts = () =>
+    rows.evaluateAll((all) =>
+      all.map((row) =>
+        [...row.querySelectorAll('.entry:not(.blank)')]
+          .map((entry) => entry.getBoundingClientRect())
+          .map(({ left, right }) => `${Math.round(left)}-${Math.round(right)}`)
+          .join(' '),
+      ),
+    );
+  await expect.poll(layouts).toHaveLength(5);
+  await expect.poll(async () => [...new Set(await layouts())]).toHaveLength(1);
+});
+
+test.each([
+  ['learn/figure-8.html#step=6', 'main > [layout="lesson"]', '.log-legend'],
+  ['#scenario=figure-8&start=6', '#playground', '.legend-list'],
+])('in %s, the legend shows "committed" in the colour of a committed entry', async (path, host, legend) => {
+  const { page } = await site.visit(path, PHONE);
+  const colourOf = (selector: string) =>
+    page.locator(`${host} ${selector}`).evaluate((node) => getComputedStyle(node).backgroundColor);
+  const ofEntry = await colourOf('[data-at="5:3:3"] .entry.committed');
+  await expect.poll(() => colourOf(`${legend} [data-key="committed"] .log-swatch`)).toBe(ofEntry);
+});
+
+test('a name with a space stays whole in a configuration entry', async () => {
+  const page = await openFigure('servers "Node 1" "Node 2" "Node 3"\nelect "Node 1"\nadd "Node 4"\n> Added.');
+  await page.setViewportSize({ width: 1366, height: 660 });
+  await expect.poll(() => commandsOf(page, 1)).toContain('learner Node 4');
+});
+
+const writes = Array.from({ length: 40 }, (_, i) => `write x = ${i + 1}`);
+const LONG_LOGS = ['servers 3', 'elect S1', ...writes.toSpliced(10, 0, 'crash S3'), '> S3 is behind.'].join('\n');
+
+test('a playable figure shows the last commands of long logs, and where a shorter log ends', async () => {
+  const page = await openFigure(LONG_LOGS, { allow: 'write' });
+  await expect.poll(async () => (await commandsOf(page, 1)).slice(-3)).toEqual(['x=38', 'x=39', 'x=40']);
+  await expect.poll(() => page.locator('[data-at^="3:"] .log-note').allTextContents()).toEqual(['← ends at 11']);
+});
+
+test('a figure that highlights an old entry shows as many entries as fit', async () => {
+  const page = await openFigure(LONG_LOGS, { highlight: '#2' });
+  await expect.poll(() => page.locator('[data-at^="1:"] .entry-term').count()).toBeGreaterThan(8);
+  await expect.poll(() => page.locator('.log-note').count()).toBe(0);
+});

@@ -1,0 +1,390 @@
+// What the pages of the releases stored opens in today's pages. src/release.test.ts checks what needs no browser.
+
+import { appendFile, cp, readFile, writeFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { describe, expect, test } from 'vitest';
+import { at, dist } from '../../../tools/scripts/build/paths.mjs';
+import { fixture, RELEASES, rows } from '../../src/testing/examples.js';
+import { chooseFile, openBuild, shownCode } from '../support/build-page.js';
+import { openPanel, ready } from '../support/element.js';
+import { useSite, type VisitOptions } from '../support/harness.js';
+import { startStaticHost } from '../support/static-host.js';
+import { shownMoments, shownRun } from './released-shown.js';
+
+const site = useSite();
+
+describe.each(RELEASES.slice(2))('%s', (release) => {
+  const pages = JSON.parse(fixture(release, 'pages.json'));
+  const storage: Record<string, string> = JSON.parse(fixture(release, 'local-storage.json'));
+  const tags = release === RELEASES.at(-1) ? ['quick'] : [];
+
+  async function visitWithStorage(path: string) {
+    const visit = await site.visit(path);
+    await visit.page.evaluate((items) => void Object.assign(localStorage, items), storage);
+    await visit.page.reload();
+    return visit;
+  }
+
+  test('the Build page has the stored code, its versions and the passed stage', { tags }, async () => {
+    const { page, problems } = await visitWithStorage('build.html');
+    await expect.poll(() => shownCode(page)).toBe(storage['raft-playground:build-code']);
+    await expect.poll(() => page.locator('[data-passed]').count()).toBe(1);
+    await page.click('#versions summary');
+    await expect.poll(() => page.locator('.version').count()).toBe(3);
+    await page.locator('.version').first().click();
+    await expect.poll(() => shownCode(page)).toContain('// 第一版');
+    expect(problems).toEqual([]);
+  });
+
+  test('a solved puzzle stays solved', async () => {
+    const { page, problems } = await visitWithStorage('challenges.html');
+    await expect.poll(() => page.getAttribute('[data-challenge="lose-a-write"]', 'data-result')).toBe('solved');
+    expect(problems).toEqual([]);
+  });
+
+  test('a link to code shows the code and its stage', async () => {
+    const { page, problems } = await site.visit(pages.link);
+    await page.locator('.preview').waitFor();
+    await expect.poll(() => shownCode(page)).toBe(pages.storage['raft-playground:build-code']);
+    await expect.poll(() => page.innerText('h1')).toMatch(/^2\. /);
+    expect(problems).toEqual([]);
+  });
+
+  test('a failure file shows its code, and fails in the same test', async () => {
+    const { source, trial } = JSON.parse(pages.failure);
+    const { page, problems } = await openBuild(site);
+    await chooseFile(page, 'failure.json', pages.failure);
+    await page.click('#replay');
+    await expect.poll(() => page.getAttribute('.tests li[data-status="failed"]', 'data-test')).toBe(trial.test);
+    await expect.poll(() => shownCode(page)).toBe(source);
+    expect(problems).toEqual([]);
+  });
+});
+
+describe.each(RELEASES.slice(3))('the modules and challenges of %s', (release) => {
+  test('the failure file of a module replays to its hash', async () => {
+    const file = fixture(release, 'module-failure.json');
+    const { page, problems } = await openBuild(site);
+    await chooseFile(page, 'failure.json', file);
+    await page.click('#replay');
+    await expect.poll(() => page.getAttribute('.playground.own', 'data-hash')).toBe(JSON.parse(file).hash);
+    expect(problems).toEqual([]);
+  });
+
+  test('the address of an exam set of version 2 shows its logs', async () => {
+    const { seed, set } = rows(release, 'exercises.jsonl').find(({ version }) => version === 2);
+    const { page, problems } = await site.visit(`challenges.html#exercises=${seed}&v=2`);
+    const shown = async () => (await page.locator('.sheet tbody td').allTextContents()).filter(Boolean).map(Number);
+    await expect.poll(shown).toEqual(set.flatMap(({ logs }: { logs: number[][] }) => logs.flat()));
+    expect(problems).toEqual([]);
+  });
+
+  test('a link to a score names the score to beat', async () => {
+    const { scoreLink } = JSON.parse(fixture(release, 'pages.json'));
+    const { page, problems } = await site.visit(scoreLink);
+    await expect.poll(() => page.innerText('.to-beat')).toContain(`in ${scoreLink.split('&beat=')[1]} moves`);
+    expect(problems).toEqual([]);
+  });
+});
+
+/** Opens a page that a release has baked, with today's `scripts` in place of that release's. */
+async function visitBaked(file: string, scripts: string, options?: VisitOptions) {
+  const host = await startStaticHost();
+  await cp(scripts, join(host.folder, 'blog/raft'), { recursive: true });
+  await cp(at(`www/fixtures/${dirname(file)}`), join(host.folder, 'blog'), { recursive: true });
+  // An update leaves the earlier chunks in the folder. The page only preloads them, so empty files stand for them.
+  const html = await readFile(at('www/fixtures', file), 'utf8');
+  for (const [chunk] of html.matchAll(/(?<="modulepreload" href=")[^"]+/g))
+    await appendFile(join(host.folder, 'blog', chunk), '');
+  const visit = await site.visit(`${host.url}blog/${basename(file)}`, options);
+  const moments = () =>
+    visit.page.evaluate(() =>
+      document.querySelector('raft-playground')?.moments?.map(({ step, text }) => [step, text]),
+    );
+  return { ...visit, host, moments, caption: () => visit.page.locator('[part~="caption"]').innerText() };
+}
+
+test.for([
+  { file: 'e11a81e3/baked/index.html', steps: [57, 229], captions: ['已提交', 'Healed.'] },
+  { file: 'd11af528/baked/index.html', steps: [57, 219], captions: ['已提交', 'Healed.'] },
+  // It has `start="logs"`.
+  { file: 'd11af528/baked/logs.html', steps: [96, 114], captions: ['Elected.', 'Written.'] },
+  { file: 'd829e1a7/baked/index.html', steps: [57, 219], captions: ['已提交', 'Healed.'] },
+  { file: 'd829e1a7/baked/logs.html', steps: [96, 114], captions: ['Elected.', 'Written.'] },
+  // It has names in quotes, and `rpc` in its recording.
+  {
+    file: 'd829e1a7/baked/sequence.html',
+    steps: [17, 34],
+    captions: ['Elected.', 'Written.'],
+    label: /leaderId=Node\s1/,
+  },
+  ...RELEASES.slice(6).flatMap((release) => [
+    { file: `${release}/baked/index.html`, steps: [57, 108], captions: ['写入成功', 'Replaced.'] },
+    { file: `${release}/baked/logs.html`, steps: [98, 116], captions: ['S2 leads.', 'Repaired.'] },
+    {
+      file: `${release}/baked/sequence.html`,
+      steps: [17, 34],
+      captions: ['Chosen.', 'Stored.'],
+      label: /leaderId=Rack\sB/,
+    },
+  ]),
+])("$file plays its stored recording with today's scripts", async ({ file, steps, captions, label }) => {
+  const { page, problems, moments, caption } = await visitBaked(file, join(dist, 'light'));
+  await expect.poll(moments).toEqual(steps.map((step, i) => [step, captions[i]]));
+  await page.evaluate(() => document.querySelector('raft-playground')?.goTo(1));
+  await expect.poll(caption).toContain(captions[0]);
+  if (label) await expect.poll(() => page.locator('.sequence-view').textContent()).toMatch(label);
+  expect(problems).toEqual([]);
+});
+
+test.for(RELEASES.slice(6))(
+  'a joint change with a snapshot that %s baked plays without the engine',
+  async (release) => {
+    const { page, problems, host, moments, caption } = await visitBaked(
+      `${release}/baked/joint.html`,
+      join(dist, 'light'),
+    );
+    await expect.poll(moments).toEqual([
+      [99, 'Both majorities count.'],
+      [138, 'C has a snapshot.'],
+      [156, 'D leads C and E.'],
+    ]);
+    const ids = (selector: string, name: string) =>
+      page.locator(selector).evaluateAll((all, name) => all.map((one) => one.getAttribute(name)), name);
+    // A cell's `data-at` has its server, its first index and its last index.
+    const shown = async () => ({
+      servers: await page.locator('[part~="node"]').count(),
+      leaders: await ids('[part~="node"].leader', 'data-server'),
+      snapshots: await ids('.log-cell:has(.compacted)', 'data-at'),
+    });
+
+    await page.evaluate(() => document.querySelector('raft-playground')?.goTo(1));
+    await expect.poll(caption).toContain('Both majorities count.');
+    await expect.poll(shown).toEqual({ servers: 5, leaders: ['1'], snapshots: [] });
+    await page.evaluate(() => document.querySelector('raft-playground')?.playTo(3));
+    await expect.poll(caption).toContain('D leads C and E.');
+    await expect.poll(shown).toEqual({ servers: 5, leaders: ['4'], snapshots: ['3:1:7'] });
+    expect(host.requests.filter((path) => path.endsWith('.wasm'))).toEqual([]);
+    expect(problems).toEqual([]);
+  },
+);
+
+test.for(RELEASES.slice(6))('a playable figure that %s baked takes each move, and resets', async (release) => {
+  const { page, problems, moments, caption } = await visitBaked(`${release}/baked-playable/index.html`, dist, {
+    reducedMotion: 'reduce',
+  });
+  await expect.poll(moments).toEqual([[57, 'S2 leads. Try to stop it.']]);
+  const moves: [target: string, caption: RegExp][] = [
+    ['[data-move="read"]', /\by\b.*\b7\b/],
+    ['[data-move="write"]', /y = 8: confirmed/],
+    ['[data-move="snapshot"]', /snapshot/i],
+    ['[part~="node"][data-server="2"]', /You crashed S2\. S\d is the new leader/],
+    ['[data-move="partition"]', /cut off/],
+    ['[data-move="reset"]', /S2 leads\. Try to stop it\./],
+  ];
+  for (const [target, expected] of moves) {
+    await page.click(target);
+    await expect.poll(caption).toMatch(expected);
+  }
+  expect(problems).toEqual([]);
+});
+
+test.for(RELEASES.slice(7))('the buttons of a figure that %s baked run their actions', async (release) => {
+  const { page, problems, moments, caption } = await visitBaked(`${release}/baked-playable/buttons.html`, dist, {
+    reducedMotion: 'reduce',
+  });
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const servers = () =>
+    page.evaluate(() =>
+      document
+        .querySelector('raft-playground')
+        ?.cluster?.view()
+        .servers.map(({ status, commitIndex }) => (status === 'crashed' ? status : commitIndex)),
+    );
+  await expect.poll(moments).toEqual([[33, 'S1 leads. Press a button.']]);
+  await press('Add S4');
+  await expect.poll(caption).toMatch(/S4.* vot/);
+  await press('Reset');
+  await expect.poll(caption).toContain('S1 leads. Press a button.');
+  await press('停电');
+  await expect.poll(caption).toContain('y = 9');
+  await expect.poll(async () => (await servers())?.slice(0, 3)).toEqual([2, 'crashed', 'crashed']);
+  expect(problems).toEqual([]);
+});
+
+test.for(RELEASES.slice(8))(
+  'the buttons of a figure that %s baked wait for a leader, and for a time',
+  async (release) => {
+    const { page, problems, caption } = await visitBaked(`${release}/baked-playable/wait.html`, dist, {
+      reducedMotion: 'reduce',
+    });
+    const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+    const view = () => page.evaluate(() => document.querySelector('raft-playground')?.cluster?.view());
+    const commits = async () =>
+      (await view())?.servers.map(({ status, commitIndex }) => (status === 'crashed' ? status : commitIndex));
+    await press('Fail over');
+    await expect.poll(caption).toContain('y = 9');
+    await expect.poll(commits).toEqual(['crashed', 4, 4]);
+    await press('Reset');
+    await expect.poll(caption).toContain('S1 leads. Press a button.');
+    await press('重启');
+    await expect.poll(commits).toEqual([3, 3, 3]);
+    await expect.poll(async () => (await view())?.timeMs).toBeGreaterThan(3000);
+    expect(problems).toEqual([]);
+  },
+);
+
+test.for([
+  ['53a2d8c0', 'made'],
+  ['53a2d8c0', 'edited'],
+  ['1a5f9a50', 'made'],
+  ['1a5f9a50', 'edited'],
+  ['1a5f9a50', 'replaced'],
+  ['d17e570c', 'made'],
+  ['d17e570c', 'edited'],
+  ['d17e570c', 'replaced'],
+  ['d17e570c', 'named'],
+] as const)('a run that %s put in a post has its captions at their steps: as %s', async ([release, state]) => {
+  const { address, moments } = JSON.parse(fixture(release, 'embed-page.json'))[state];
+  const { page, problems } = await site.visit(address);
+  const shown = () => shownMoments(page);
+  // Only an edited address contains its captions. For the other, the page chooses where to tell the write's answer.
+  const isAnswer = (text: string) => state === 'made' && text.includes('is confirmed');
+  await expect
+    .poll(shown)
+    .toEqual(
+      moments.map(([step, text]: [number, string]) => [
+        isAnswer(text) ? expect.any(Number) : step,
+        state === 'made' ? expect.any(String) : text,
+      ]),
+    );
+  expect(problems).toEqual([]);
+});
+
+test('an address of the Embed page of a66137fe keeps its title, and its captions at their steps', async () => {
+  const { address, moments } = JSON.parse(fixture('a66137fe', 'embed-page.json'));
+  const { page, problems } = await site.visit(address);
+  const shown = () => shownMoments(page);
+  await expect.poll(shown).toEqual(moments);
+  await expect.poll(() => page.getByRole('textbox', { name: 'Title' }).inputValue()).toBe('A write & a partition');
+  const name = `Caption ${moments.findIndex(([, text]: [number, string]) => text === '写入 y = 7') + 1}`;
+  await expect.poll(() => page.getByRole('textbox', { name }).inputValue()).toBe('写入 y = 7');
+  expect(problems).toEqual([]);
+});
+
+test.for(RELEASES.slice(4))('a run that `go-test` of %s wrote shows its finding', async (release) => {
+  const host = await startStaticHost();
+  await cp(at(`www/fixtures/${release}/go-test-run.json`), join(host.folder, 'run.json'));
+  await writeFile(
+    join(host.folder, 'run.html'),
+    `<!doctype html><link rel="icon" href="data:,"><script type="module" src="raft-playground.js"></script>
+    <raft-playground src="run.json" controls="full" start="1"></raft-playground>`,
+  );
+  const { page, problems } = await site.visit(`${host.url}run.html`);
+  const [finding] = JSON.parse(fixture(release, 'go-test-run.json')).moments;
+  await page.getByText(finding.text.en).filter({ visible: true }).first().waitFor();
+  expect(problems).toEqual([]);
+});
+
+test.for(RELEASES.slice(9))('a post of %s keeps a caption that has no step', async (release) => {
+  const { page, problems } = await site.visit(JSON.parse(fixture(release, 'embed-page.json')).replaced.address);
+  await page.getByRole('group', { name: 'Captions that no longer fit' }).getByText('Replaced.').waitFor();
+  expect(problems).toEqual([]);
+});
+
+describe.each(RELEASES.slice(9))('the files, staged runs and stacks of %s', (release) => {
+  test('a figure as one HTML file opens on the Embed page, with its title and its captions', async () => {
+    const { moments } = JSON.parse(fixture(release, 'embed-page.json')).edited;
+    const { page, problems } = await site.visit('embed-builder.html');
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.getByRole('button', { name: 'Open a file', exact: true }).click(),
+    ]);
+    await chooser.setFiles(at(`www/fixtures/${release}/figure.html`));
+    const shown = () => shownMoments(page);
+    await expect.poll(shown).toEqual(moments);
+    await expect.poll(() => page.getByRole('textbox', { name: /^Title/ }).inputValue()).toBe('A write & a crash');
+    expect(problems).toEqual([]);
+  });
+
+  test('a link with staging moves replays to its hash, and its notes are read as moves', async () => {
+    const { link, notes: _, ...run } = JSON.parse(fixture(release, 'staged-run.json'));
+    const { page, problems } = await site.visit(link, { reducedMotion: 'reduce' });
+    await expect.poll(() => shownRun(page)).toEqual(run);
+    const element = await ready(page);
+    await expect.poll(() => element.locator('.captions').innerText()).toMatch(/S2 wins term \d/);
+    await openPanel(element, 'events');
+    await element.getByText('the move “Make S2 leader” ends').waitFor();
+    expect(problems).toEqual([]);
+  });
+
+  test('a session with a stack opens, and leads back to each of its runs', async () => {
+    const { address, runs, ...stored } = JSON.parse(fixture(release, 'session-stack.json'));
+    const host = await startStaticHost();
+    await writeFile(join(host.folder, 'empty.html'), '<!doctype html><link rel="icon" href="data:,">');
+    const { page, problems } = await site.visit(`${host.url}empty.html`, { reducedMotion: 'reduce', alone: true });
+    // A session's key names its page, which was at the root of its host.
+    const key = stored.record.key.replace(' / ', ` ${new URL(host.url).pathname} `);
+    await storeSession(page, stored.sessionStorage, { ...stored.record, key });
+    await page.goto(host.url + address);
+    await expect.poll(() => shownRun(page)).toEqual(runs[2]);
+    // The user acted in these runs after Start over, which closes the notice.
+    const menu = page.locator('.transport-menu');
+    for (const run of [runs[1], runs[0]]) {
+      await menu.getByRole('button').first().click();
+      await menu.getByRole('button', { name: /^Back/ }).click();
+      await expect.poll(() => shownRun(page)).toEqual(run);
+    }
+    expect(problems).toEqual([]);
+  });
+});
+
+describe.each(RELEASES.slice(10))('the titles and server names of %s', (release) => {
+  const { edited, titleOff, named } = JSON.parse(fixture(release, 'embed-page.json'));
+  const titleView = (page: Page) => page.locator('[name="title-view"]');
+
+  test('an HTML file that shows its title reopens with that view', async () => {
+    const { page, problems } = await site.visit('embed-builder.html');
+    await page.locator('[type="file"]').setInputFiles(at(`www/fixtures/${release}/figure.html`));
+    await expect.poll(() => shownMoments(page)).toEqual(edited.moments);
+    await expect.poll(() => titleView(page).isChecked()).toBe(true);
+    await expect.poll(() => page.locator('[part~="title"]').textContent()).toBe('A write & a crash');
+    expect(problems).toEqual([]);
+  });
+
+  test('with `title-view=off`, typing a title does not add the view', async () => {
+    const { page, problems } = await site.visit(titleOff.address);
+    await expect.poll(() => shownMoments(page)).toEqual(titleOff.moments);
+    for (const title of ['', 'Later']) await page.getByRole('textbox', { name: /^Title/ }).fill(title);
+    await page.waitForURL(/title=Later/);
+    await expect.poll(() => titleView(page).isChecked()).toBe(false);
+    expect(problems).toEqual([]);
+  });
+
+  test('Edit this run gives the names in `display` back to the Sandbox', async () => {
+    const { page, problems } = await site.visit(named.address);
+    await page.getByRole('link', { name: 'Edit this run' }).click();
+    await page.locator('#playground').getByRole('button', { name: /^Bo, / }).waitFor();
+    expect(problems).toEqual([]);
+  });
+});
+
+/** Leaves a tab as a release did a moment ago: with its id, and with its session in version 1 of the database. */
+function storeSession(page: Page, tabItems: Record<string, string>, record: object): Promise<unknown> {
+  return page.evaluate(
+    ({ tabItems, record }) =>
+      new Promise((resolve, reject) => {
+        Object.assign(sessionStorage, tabItems);
+        const request = indexedDB.open('raft-playground', 1);
+        request.onerror = reject;
+        request.onsuccess = () => resolve(request.result.close());
+        request.onupgradeneeded = () => {
+          const sessions = request.result.createObjectStore('sessions', { keyPath: 'key' });
+          sessions.createIndex('at', 'at');
+          sessions.put({ ...record, at: Date.now() });
+        };
+      }),
+    { tabItems, record },
+  );
+}

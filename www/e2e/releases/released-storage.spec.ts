@@ -1,0 +1,88 @@
+// The runs, texts, posts and attempts that a release kept in the browser come back through today's pages.
+
+import type { Page } from 'playwright-core';
+import { describe, expect, test } from 'vitest';
+import { RELEASES } from '../../src/testing/examples.js';
+import { ready } from '../support/element.js';
+import { useSite } from '../support/harness.js';
+import { saved } from '../support/saving.js';
+import { shownMoments, shownRun } from './released-shown.js';
+import { storageOf, visitWithStorage } from './released-storage.js';
+
+const site = useSite();
+
+const EMBED = 'embed-builder.html';
+
+const shownText = async (page: Page) => (await page.locator('.cm-line').allTextContents()).join('\n');
+
+/** Each list has two rows. */
+async function chooseRow(page: Page, hasText: string): Promise<void> {
+  const rows = page.getByRole('dialog', { name: 'Recent' }).getByRole('listitem');
+  await expect.poll(() => rows.count()).toBe(2);
+  await rows.filter({ hasText }).getByRole('button').first().click();
+}
+
+describe.each(RELEASES.slice(10))('the browser storage of %s', (release) => {
+  const { runs, text, post, attempt } = storageOf(release).expected;
+
+  async function expectPost(page: Page): Promise<void> {
+    await expect.poll(() => shownMoments(page)).toEqual(post.moments);
+    await expect.poll(() => page.getByRole('textbox', { name: /^Title/ }).inputValue()).toBe(post.title);
+  }
+
+  test.for([
+    ['5 servers', runs[0]],
+    ['3 servers', runs[1]],
+  ] as const)('the listed run of %s replays to its hash', async ([name, run]) => {
+    const { page, problems } = await visitWithStorage(site, release, '#sandbox');
+    await ready(page);
+    await page.getByRole('combobox', { name: 'Cluster or experiment' }).selectOption({ label: 'Recent runs…' });
+    await chooseRow(page, name);
+    await expect.poll(() => shownRun(page)).toEqual(run);
+    expect(problems).toEqual([]);
+  });
+
+  test('the listed text and the listed post open', async () => {
+    const { page, problems } = await visitWithStorage(site, release, EMBED);
+    const recent = page.getByRole('button', { name: 'Recent', exact: true });
+    await recent.click();
+    await chooseRow(page, 'A stored text');
+    await expect.poll(() => shownText(page)).toBe(text);
+    await recent.click();
+    await chooseRow(page, post.title);
+    await expectPost(page);
+    expect(problems).toEqual([]);
+  });
+
+  test('the attempt is offered, and has its moves', async () => {
+    const { page, problems } = await visitWithStorage(site, release, `challenges.html#challenge=${attempt.challenge}`);
+    await page.getByRole('group', { name: 'Unfinished attempts' }).getByRole('link').click();
+    await expect.poll(() => page.locator('.played-moves .number + span').allTextContents()).toEqual(attempt.moves);
+    expect(problems).toEqual([]);
+  });
+
+  test('the tab returns to its last run', async () => {
+    const { page, problems } = await visitWithStorage(site, release, '#resume', 'same tab');
+    await expect.poll(() => shownRun(page)).toEqual(runs.at(-1));
+    expect(problems).toEqual([]);
+  });
+
+  test('the tab shows its last text, and offers its last post', async () => {
+    const { page, problems } = await visitWithStorage(site, release, EMBED, 'same tab');
+    await expect.poll(() => shownText(page)).toBe(text);
+    await page.getByRole('button', { name: /^Continue your last post/ }).click();
+    await expectPost(page);
+    expect(problems).toEqual([]);
+  });
+
+  test('the chosen blog and its path are remembered', async () => {
+    const { page, problems } = await visitWithStorage(site, release, post.address);
+    await expectPost(page);
+    await saved(page.getByRole('button', { name: 'Download as one HTML file' }));
+    await page.getByRole('radio', { name: 'Hexo', checked: true }).waitFor();
+    await expect
+      .poll(() => page.getByRole('textbox', { name: 'Paste this' }).inputValue())
+      .toContain('src="/notes/raft/');
+    expect(problems).toEqual([]);
+  });
+});

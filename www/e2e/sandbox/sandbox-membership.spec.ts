@@ -1,0 +1,83 @@
+// Adding and removing servers in the site's Sandbox.
+
+import type { Locator, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import type { RaftPlayground } from '../../src/raft-playground.js';
+import { openPanel, ready } from '../support/element.js';
+import { useSite } from '../support/harness.js';
+
+const site = useSite();
+let page: Page;
+let problems: string[];
+let element: Locator;
+
+const button = (name: string): Locator => element.getByRole('button', { name, exact: true });
+const seats = () =>
+  element.locator('[part~="node"]').evaluateAll((all) => all.map((one) => one.getAttribute('transform')));
+const advance = (ms: number) =>
+  element.evaluate((node: RaftPlayground, by) => {
+    node.cluster?.advance(by);
+    node.refresh();
+  }, ms);
+
+/** Five paused servers, which S2 leads. */
+async function open(): Promise<void> {
+  const viewport = { width: 1366, height: 660 };
+  ({ page, problems } = await site.visit('#servers=5&seed=1&preset=paper', { viewport, reducedMotion: 'reduce' }));
+  element = await ready(page);
+  await element.evaluate((node: RaftPlayground) => {
+    node.pause();
+    node.cluster?.seek(0);
+  });
+  await advance(500);
+  await element.locator('[data-server="2"].leader').waitFor();
+}
+
+async function switchOff(rule: string): Promise<void> {
+  await openPanel(element, 'rules');
+  await element.locator(`[data-rule="${rule}"]`).click();
+}
+
+test('a removed server moves neither the ring nor the bands, until vote stickiness is off', async () => {
+  await open();
+  const home = await seats();
+  const bands = () => element.locator('.scrubber .span').count();
+  await element.locator('[data-server="3"]').click();
+  await element.getByRole('menuitem', { name: /^Remove/ }).click();
+  await advance(1_500);
+  await element.getByText('S3 lacks entry 2, which removed it.').waitFor();
+  await expect.poll(() => element.locator('[part="title"]').textContent()).toBe('4 servers + 1 removed');
+  await expect.poll(seats).toEqual(home);
+  await expect.poll(bands).toBe(2);
+  await button('Write').click();
+  await advance(100);
+  await openPanel(element, 'history');
+  await expect.poll(() => element.locator('.time-axis .term').allTextContents()).toContain('T1');
+  await expect.poll(() => element.locator('.time-axis .span:not(.term-0, .term-1)').count()).toBe(0);
+
+  await switchOff('voteStickiness');
+  await expect.poll(bands).toBe(2);
+  await element.locator('.voter-table').waitFor();
+  await advance(1_000);
+  await expect.poll(bands).toBeGreaterThan(2);
+  expect(problems).toEqual([]);
+});
+
+test('without catching up, Add server adds a voter, and the Membership form says so', async () => {
+  await open();
+  await button('Add server').click();
+  await expect.poll(() => element.locator('.joining').textContent()).toBe('Adding S6…');
+  await page.keyboard.press('Control+z');
+  await switchOff('catchUpBeforeVote');
+  await advance(100);
+  await button('Add server').click();
+  await element
+    .getByRole('gridcell', { name: /voter S6/ })
+    .first()
+    .waitFor();
+  await expect.poll(() => element.getByRole('gridcell', { name: /learner S6/ }).count()).toBe(0);
+  await element.locator('[data-do="moreTools"]').click();
+  await button('Membership').click();
+  await element.getByText('New servers vote at once').waitFor();
+  expect(problems).toEqual([]);
+});

@@ -1,0 +1,96 @@
+// On a phone, the result of a tap and the controls that continue from it are on the screen.
+
+import { expect, test } from 'vitest';
+import { readPuzzle } from '../../../tools/scripts/site/challenge-files.mjs';
+import { challengeHash } from '../../app/challenges/address.js';
+import { checkedChallenge, encodeMoves } from '../../src/challenge/index.js';
+import type { RaftPlayground } from '../../src/raft-playground.js';
+import { isInView, ready } from '../support/element.js';
+import { useSite } from '../support/harness.js';
+import { barButton } from '../support/stage-moves.js';
+
+const site = useSite();
+const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, reducedMotion: 'reduce' } as const;
+const SANDBOX = '#servers=5&seed=1&preset=paper';
+
+test.each([
+  ['#scenario=read-write-quorums', 'raft-contrast'],
+  ['#scenario=stale-read&start=1', 'raft-playground'],
+])('in %s, a request on a paused run asks for Play, which is on the screen', async (path, tag) => {
+  const { page, problems } = await site.visit(path, PHONE);
+  const element = await ready(page, tag);
+  const play = element.locator('[data-do="play"]');
+  const hint = () => element.locator('.paused-hint').allTextContents();
+  await expect.poll(() => isInView(play)).toBe(true);
+  await expect.poll(hint).toEqual([]);
+  await element.getByRole('button', { name: 'Write', exact: true }).click();
+  await expect.poll(hint).toEqual(['Paused: press Play']);
+  await expect.poll(() => isInView(play)).toBe(true);
+  await play.click();
+  await expect.poll(hint).toEqual([]);
+  await element.evaluate((node: RaftPlayground) => {
+    node.pause();
+    for (let i = 0; i < 2_000; i++) node.cluster?.step();
+    node.refresh();
+  });
+  await expect.poll(() => play.getAttribute('aria-label')).toBe('Play');
+  await expect.poll(hint).toEqual([]);
+  expect(problems).toEqual([]);
+});
+
+test('an asynchronous primary answers at once, so it does not ask for Play', async () => {
+  const element = await ready((await site.visit('#scenario=async-primary', PHONE)).page, 'raft-contrast');
+  await element.getByRole('button', { name: 'Write', exact: true }).click();
+  await expect.poll(() => element.locator('.ring-view').textContent()).toContain('OK');
+  await expect.poll(() => element.locator('.paused-hint').count()).toBe(0);
+  await expect.poll(() => isInView(element.locator('[data-do="play"]'))).toBe(true);
+});
+
+test('the answer to "Why is nothing happening?" comes into view each time it is asked', async () => {
+  const element = await ready((await site.visit(SANDBOX, PHONE)).page);
+  for (let i = 0; i < 2; i++) {
+    await element.locator('.workspace').evaluate((node) => node.scrollTo(0, 0));
+    await element.locator('.ask-why').click();
+    for (const part of ['.why > header', '.stalls'])
+      await expect.poll(() => isInView(element.locator(part))).toBe(true);
+  }
+});
+
+test('Play and Undo stay in view while servers are added', async () => {
+  const element = await ready((await site.visit(SANDBOX, PHONE)).page);
+  await element.evaluate((node) => node.setAttribute('speed', '1'));
+  await element.getByRole('button', { name: 'Play', exact: true }).click();
+  for (const servers of [6, 7]) {
+    await element.locator('[data-do="addServer"]').click();
+    await expect.poll(() => element.locator('[data-who]').count()).toBe(servers);
+    for (const name of ['play', 'undo-deed'])
+      await expect.poll(() => isInView(element.locator(`[data-do="${name}"]`))).toBe(true);
+  }
+});
+
+test('"Solved" stays in view when the replay reaches the deciding moment', async () => {
+  const { id, solution } = checkedChallenge(readPuzzle('tie-the-vote'));
+  const path = `challenges.html${challengeHash(id, encodeMoves(solution.slice(0, -1)))}`;
+  const { page } = await site.visit(path, { ...PHONE, reducedMotion: 'no-preference' });
+  await barButton(page, 'Let it play').click();
+  await page.locator('.current-goal', { hasText: 'The deciding moment' }).waitFor();
+  for (const part of ['.win .verdict-title', '.current-goal'])
+    await expect.poll(() => isInView(page.locator(part))).toBe(true);
+});
+
+test.each([SANDBOX, 'embed-builder.html', 'build.html'])(
+  'no field of %s is so small that iOS zooms in',
+  async (path) => {
+    const { page } = await site.visit(path, PHONE);
+    if (path === SANDBOX) {
+      const element = await ready(page);
+      await element.getByRole('button', { name: 'More', exact: true }).click();
+      await element.locator('[data-sheet="request"]').click();
+    }
+    await page.locator('.write input, .cm-content').first().waitFor({ state: 'attached' });
+    const sizes = await page
+      .locator('input, select, textarea, [contenteditable]')
+      .evaluateAll((fields) => fields.map((field) => getComputedStyle(field).fontSize));
+    expect(new Set(sizes)).toEqual(new Set(['16px']));
+  },
+);

@@ -1,0 +1,134 @@
+// The built manual.
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { at, dist } from '../../../tools/scripts/build/paths.mjs';
+import { linksOf } from '../../../tools/scripts/docs/source.mjs';
+import * as build from '../../src/build.js';
+import { INVARIANTS } from '../../src/catalog/names.js';
+import * as engine from '../../src/engine.js';
+import { faults } from '../support/axe.js';
+import { useSite } from '../support/harness.js';
+
+const site = useSite();
+const folder = join(dist, 'docs');
+const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+
+test('the manual has a live figure, and its search finds a method', { tags: 'quick' }, async () => {
+  const { page, problems } = await site.visit('docs/');
+  await page.locator('raft-playground').scrollIntoViewIfNeeded();
+  await expect.poll(() => page.locator('raft-playground [part~=node]').count()).toBe(3);
+  await expect
+    .poll(() =>
+      page.locator('raft-playground').evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.cluster),
+    )
+    .toBeNull();
+  const fetched = () => page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+  await expect.poll(async () => (await fetched()).filter((name) => name.includes('search'))).toEqual([]);
+
+  await page.keyboard.press('/');
+  await page.getByRole('searchbox').fill('switchbranch');
+  await expect.poll(() => page.locator('#search-dialog li b').first().textContent()).toBe('cluster.switchBranch');
+  await expect.poll(() => faults(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect.poll(() => faults(page)).toEqual([]);
+
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.keyboard.press('Enter');
+  await page.waitForURL(`${site.url}docs/api-engine.html#clusterswitchbranch`);
+  await expect.poll(() => page.locator(':target + pre').textContent()).toMatch(/^switchBranch\(/);
+  expect(problems).toEqual([]);
+});
+
+test('a Chinese page is in the navigation, and declares its language', async () => {
+  const { page, problems } = await site.visit('docs/');
+  await page.locator('#pages a:lang(zh)', { hasText: '中文简介' }).click();
+  await page.waitForURL(/readme\.zh\.html$/);
+  await expect.poll(() => page.locator('html').getAttribute('lang')).toBe('zh');
+  await expect.poll(() => faults(page)).toEqual([]);
+  expect(problems).toEqual([]);
+});
+
+test('the search has a moved section only at its new address', () => {
+  const sections: { url: string; heading: string }[] = JSON.parse(read('search.json'));
+  expect(sections.filter(({ heading }) => heading === 'MkDocs').map(({ url }) => url)).toEqual([
+    'blogs.html#mkdocs',
+    'blogs.zh.html#mkdocs',
+    'generators.html#mkdocs',
+  ]);
+});
+
+test('no heading has the id of another element', () => {
+  for (const name of readdirSync(folder).filter((name) => name.endsWith('.html'))) {
+    const ids = [...readFileSync(join(folder, name), 'utf8').matchAll(/<\w[^<>]* id="([^"]+)"/g)].map(([, id]) => id);
+    expect(
+      ids.filter((id, i) => ids.indexOf(id) < i),
+      name,
+    ).toEqual([]);
+  }
+});
+
+test('on a phone the pages are in a drawer, and no page scrolls sideways', async () => {
+  const { page, problems } = await site.visit('docs/', { viewport: { width: 390, height: 844 } });
+  await page.getByRole('button', { name: 'Pages' }).click();
+  await page.locator('#pages').getByRole('link', { name: 'Sweeps and shrinking' }).click();
+  await page.waitForURL(/sweeps\.html$/);
+  await expect.poll(() => faults(page)).toEqual([]);
+  for (const name of readdirSync(folder).filter((name) => name.endsWith('.html'))) {
+    await page.goto(`${site.url}docs/${name}`);
+    await expect
+      .poll(() => page.evaluate(() => document.documentElement.scrollWidth), { message: name })
+      .toBeLessThanOrEqual(390);
+  }
+  expect(problems).toEqual([]);
+});
+
+test('every link of the built manual names a file that exists, and an id in it', { tags: 'quick' }, () => {
+  const names = readdirSync(folder).filter((name) => name.endsWith('.html'));
+  const pages = new Map(names.map((name) => [name, linksOf(read(name))]));
+  const broken = [...pages].flatMap(([name, { links }]) =>
+    links
+      .filter(({ path, hash }) => {
+        // Outside the manual, a hash names a run or a view.
+        if (!existsSync(join(folder, path))) return true;
+        return hash !== '' && pages.get(path || name)?.ids.has(hash) === false;
+      })
+      .map(({ path, hash }) => `${name}: ${path}#${hash}`),
+  );
+  expect(names.length).toBeGreaterThan(30);
+  expect(broken).toEqual([]);
+});
+
+test('the references are complete', { tags: 'quick' }, async () => {
+  const missing = (page: string, names: string[]) => {
+    const text = read(page).replace(/<\/?(code|span)[^>]*>/g, '');
+    expect(names.length).toBeGreaterThan(10);
+    return names.filter((name) => !new RegExp(`[>. ]${name}[< ]`).test(text));
+  };
+  const { $defs } = JSON.parse(readFileSync(at('schemas/scenario.schema.json'), 'utf8'));
+  const types = [...$defs.Action.oneOf, ...$defs.Condition.oneOf].map(({ properties }) => properties.type.const);
+  const { prototype } = engine.Cluster;
+  const internal = ['abilities', 'at', 'failures', 'onAction'];
+  const methods = [prototype, Object.getPrototypeOf(prototype)]
+    .flatMap(Object.getOwnPropertyNames)
+    .filter((name) => !internal.includes(name));
+  const tags = readFileSync(at('www/src/raft-playground.ts'), 'utf8').matchAll(
+    /@(?:attr|event|csspart) (?:\{.*?\} )?(\S+) -/g,
+  );
+
+  expect(missing('api-engine.html', [...Object.keys(engine), ...methods])).toEqual(['constructor', 'constructor']);
+  expect(
+    missing(
+      'api-element.html',
+      [...tags].map(([, name = '']) => name),
+    ),
+  ).toEqual([]);
+  const learners = readFileSync(at('www/src/grader/interface.ts'), 'utf8').match(/(?<=^export \w+ )\w+/gm) ?? [];
+  expect(missing('api-build.html', [...Object.keys(build), ...learners])).toEqual([]);
+  expect(missing('scenario-format.html', types)).toEqual([]);
+  // An inherited field has its own type, not the type parameter of its base.
+  expect(read('api-node.html').replace(/<[^>]*>/g, '')).toMatch(/interface TimeoutNow \{\s+type: \S+TimeoutNow\S+;/);
+  const rules = $defs.RuleName.enum.filter((name: string) => !name.includes('-'));
+  expect(missing('rules.html', [...rules, ...INVARIANTS.flat(), 'L6', 'C9'])).toEqual([]);
+});
