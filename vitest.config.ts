@@ -3,7 +3,7 @@ import { corePlaces } from './tools/scripts/build/core-places.mjs';
 import { BASIC_UNIT_TESTS } from './tools/scripts/checks/basic-tests.mjs';
 import { lessonFiles } from './tools/scripts/site/lesson-files.mjs';
 import { scenarioTitles } from './tools/scripts/site/scenario-titles.mjs';
-import { NIGHTLY_TEST_MS, TEST_MS, WAIT_MS } from './www/src/testing/time-limits.js';
+import { NIGHTLY_TEST_MS, TEST_MS, WAIT_MS } from './www/testing/time-limits.js';
 
 /** Projects do not inherit these from the root. */
 const TIME_LIMITS = { testTimeout: TEST_MS, hookTimeout: TEST_MS, expect: { poll: { timeout: WAIT_MS } } };
@@ -56,7 +56,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           root: 'www',
-          include: ['src/**/*.test.ts', 'app/**/*.test.ts', '../tools/scripts/**/*.test.ts'],
+          include: ['src/**/*.test.ts', 'app/**/*.test.ts', 'testing/**/*.test.ts', '../tools/scripts/**/*.test.ts'],
           exclude: [...defaultExclude, ...(process.env.WITHOUT_BASIC_TESTS ? BASIC_UNIT_TESTS : [])],
           // Other style sheets are empty in tests. Posters take their colours from these.
           css: { include: [/\.css\?raw$/] },

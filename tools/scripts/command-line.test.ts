@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { nodeAdvice } from '../../bin/node-version.mjs';
 import { engines, version } from '../../package.json';
-import { testSample } from '../../www/src/testing/sample.js';
+import { testSample } from '../../www/testing/sample.js';
 import { at } from './build/paths.mjs';
 
 const COMMANDS = ['bake', 'picture', 'preview', 'copy', 'record', 'compile', 'new', 'grade', 'go-test'];

@@ -1,4 +1,4 @@
-// Writes what a release does with seeded inputs, for www/src/released-behaviour.test.ts. Run it once for each release:
+// Writes what a release does with seeded inputs, for www/testing/releases/released-behaviour.test.ts. Run it once for each release:
 //
 //   node tools/scripts/record-behaviour.mjs DIST > www/fixtures/COMMIT/behaviour.jsonl
 //

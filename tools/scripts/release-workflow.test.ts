@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { RELEASES } from '../../www/src/testing/examples.js';
+import { RELEASES } from '../../www/testing/examples.js';
 import { at, root } from './build/paths.mjs';
 
 const { on, jobs } = parse(readFileSync(at('.github/workflows/release.yml'), 'utf8'));

@@ -6,7 +6,7 @@ import type { Cluster } from '../src/engine.js';
 import { makeMove } from '../src/moves/play.js';
 import { compileButtons } from '../src/moves/press.js';
 import { takeOver } from '../src/moves/take-over.js';
-import { openCluster } from '../src/testing/open-cluster.js';
+import { openCluster } from '../testing/open-cluster.js';
 
 function textOf(id: string): string {
   return new RegExp(`^id ${id}\\n[^\`]*`, 'm').exec(readFiveMinutes('en').markdown)?.[0] ?? '';

@@ -10,7 +10,7 @@ import { ready } from '../e2e/support/element.js';
 import { startStaticHost } from '../e2e/support/static-host.js';
 import { RaftContrast } from '../src/raft-contrast.js';
 import { RaftPlayground } from '../src/raft-playground.js';
-import { TEST_MS } from '../src/testing/time-limits.js';
+import { TEST_MS } from '../testing/time-limits.js';
 import { visit } from './support/browser.js';
 import { Project } from './support/project.js';
 

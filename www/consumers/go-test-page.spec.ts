@@ -3,7 +3,7 @@
 import { cp, writeFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { lessonAddress } from '../../bin/go-test/report.mjs';
-import { STALE_APPEND, traceOf } from '../src/testing/go-traces.js';
+import { STALE_APPEND, traceOf } from '../testing/go-traces.js';
 import { visit } from './support/browser.js';
 import { Project } from './support/project.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TEST_MS } from '../../../www/src/testing/time-limits.js';
+import { TEST_MS } from '../../../www/testing/time-limits.js';
 import { tryEngine } from './engine-trial.mjs';
 import { run } from './run.mjs';
 

@@ -5,7 +5,7 @@ import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
 import { formatHash, type Place } from '../../app/lesson/address.js';
 import type { Lesson } from '../../src/model/lesson.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { WAIT_MS } from '../../src/testing/time-limits.js';
+import { WAIT_MS } from '../../testing/time-limits.js';
 import { unreadable } from './readable.js';
 import { type Needs, offScreen } from './readable-step.js';
 

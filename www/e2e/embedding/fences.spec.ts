@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { POLICY } from '../../../tools/scripts/site/policy.mjs';
-import { randomPage } from '../../src/testing/highlighters.js';
+import { randomPage } from '../../testing/highlighters.js';
 import { useSite, type Visit } from '../support/harness.js';
 
 type Figure = HTMLElementTagNameMap['raft-playground'];

@@ -12,7 +12,7 @@ import { precacheEntries, writeServiceWorker } from '../../../tools/scripts/buil
 import { sharedTags, siteBar, siteUrl } from '../../../tools/scripts/site/page.mjs';
 import { POLICY } from '../../../tools/scripts/site/policy.mjs';
 import { partOf } from '../../app/offline/parts.js';
-import { TEST_MS } from '../../src/testing/time-limits.js';
+import { TEST_MS } from '../../testing/time-limits.js';
 import { openPanel, position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { type StaticHost, startStaticHost } from '../support/static-host.js';

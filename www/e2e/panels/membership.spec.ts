@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { all, parseHtml } from '../../src/bake/html.js';
 import { pictureOf } from '../../src/bake/picture.js';
 import { record } from '../../src/markdown/recorder.js';
-import { JOINT_CANDIDATE, MEMBERSHIP_SCENES, textOf } from '../../src/testing/membership-scenes.js';
+import { JOINT_CANDIDATE, MEMBERSHIP_SCENES, textOf } from '../../testing/membership-scenes.js';
 import { useSite } from '../support/harness.js';
 
 const site = useSite();

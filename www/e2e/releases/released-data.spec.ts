@@ -1,11 +1,11 @@
-// What the pages of the releases stored opens in today's pages. src/release.test.ts checks what needs no browser.
+// What the pages of the releases stored opens in today's pages. testing/releases/release.test.ts checks what needs no browser.
 
 import { appendFile, cp, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
-import { fixture, RELEASES, rows } from '../../src/testing/examples.js';
+import { fixture, RELEASES, rows } from '../../testing/examples.js';
 import { chooseFile, openBuild, shownCode } from '../support/build-page.js';
 import { openPanel, ready } from '../support/element.js';
 import { useSite, type VisitOptions } from '../support/harness.js';

@@ -1,8 +1,8 @@
-// Pages that were written for a release do what they did there. Programs for Node are in src/released-examples.test.ts.
+// Pages that were written for a release do what they did there. Programs for Node are in testing/releases/released-examples.test.ts.
 
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import { example } from '../../src/testing/examples.js';
+import { example } from '../../testing/examples.js';
 import { position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 

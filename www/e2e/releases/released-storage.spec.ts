@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import { RELEASES } from '../../src/testing/examples.js';
+import { RELEASES } from '../../testing/examples.js';
 import { ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { saved } from '../support/saving.js';

@@ -1,7 +1,7 @@
 // Fills a browser's storage with what a release left there.
 
 import type { Page } from 'playwright-core';
-import { fixture, type Release } from '../../src/testing/examples.js';
+import { fixture, type Release } from '../../testing/examples.js';
 import { type Site, type Visit, watch } from '../support/harness.js';
 
 interface Store {

@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { beforeEach, expect, test } from 'vitest';
-import { TEST_MS } from '../../src/testing/time-limits.js';
+import { TEST_MS } from '../../testing/time-limits.js';
 import { openPanel, openRequestForm, position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { fromPlaybackMenu, openPlaybackMenu } from '../support/transport.js';

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { findBrowser } from '../../../tools/scripts/checks/browsers.mjs';
-import { TEST_MS, WAIT_MS } from '../../src/testing/time-limits.js';
+import { TEST_MS, WAIT_MS } from '../../testing/time-limits.js';
 import { faults } from '../support/axe.js';
 import { useSite } from '../support/harness.js';
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { BrowserContext, Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { RELEASES } from '../../src/testing/examples.js';
+import { RELEASES } from '../../testing/examples.js';
 import { drawn, openLayout, openPanel, position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { changeStored, keeps, stored } from '../support/kept.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, firefox } from 'playwright-core';
 import { target } from '../../../tools/scripts/build/paths.mjs';
 import { findBrowser } from '../../../tools/scripts/checks/browsers.mjs';
-import { TEST_MS, WAIT_MS } from '../../src/testing/time-limits.js';
+import { TEST_MS, WAIT_MS } from '../../testing/time-limits.js';
 
 export type BrowserName = 'chromium' | 'firefox';
 

@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import type { Locator } from 'playwright-core';
-import { TEST_MS } from '../../src/testing/time-limits.js';
+import { TEST_MS } from '../../testing/time-limits.js';
 
 /** Presses a button and reads the file that comes of it. */
 export async function saved(button: Locator): Promise<{ name: string; bytes: Buffer }> {

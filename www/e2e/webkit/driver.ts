@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { afterAll, afterEach, beforeAll, beforeEach, vi } from 'vitest';
-import { WAIT_MS } from '../../src/testing/time-limits.js';
+import { WAIT_MS } from '../../testing/time-limits.js';
 
 /** WebDriver's key for the id of an element, and its code for the Control key. */
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { blocksOf, EXAMPLE_FILES } from '../../../tools/scripts/docs/source.mjs';
+import { openCluster } from '../../testing/open-cluster.js';
 import { failureOf } from '../engine/error.js';
 import { record } from '../markdown/recorder.js';
 import { displayOf } from '../model/display.js';
@@ -10,7 +11,6 @@ import { captionHighlights } from '../model/highlight.js';
 import { endOf, startOf } from '../model/story.js';
 import { sequenceOf, traceOf } from '../panels/sequence/rows.js';
 import { captionMoments } from '../state/story/story.js';
-import { openCluster } from '../testing/open-cluster.js';
 import { optionsIn } from '../text-form/options.js';
 import { isAction, outline } from '../text-form/outline.js';
 import { parse } from '../text-form/parse.js';

@@ -2,9 +2,15 @@
 
 import { textContent } from 'domutils';
 import { expect, test } from 'vitest';
+import {
+  JOINT_CANDIDATE,
+  REMOVED_CANDIDATE,
+  SPLIT_BRAIN,
+  TWO_LEADERS,
+  textOf,
+} from '../../testing/membership-scenes.js';
+import { testSample } from '../../testing/sample.js';
 import { record } from '../markdown/recorder.js';
-import { JOINT_CANDIDATE, REMOVED_CANDIDATE, SPLIT_BRAIN, TWO_LEADERS, textOf } from '../testing/membership-scenes.js';
-import { testSample } from '../testing/sample.js';
 import type { Language } from '../util/language.js';
 import { all, parseHtml } from './html.js';
 import { pictureOf } from './picture.js';

@@ -2,11 +2,11 @@
 
 import { textContent } from 'domutils';
 import { expect, test } from 'vitest';
+import { STALE_APPEND, traceOf } from '../../testing/go-traces.js';
 import { recordLabRun } from '../go-lab/record.js';
 import { record } from '../markdown/recorder.js';
 import { MAX_ROWS } from '../panels/sequence/sequence.js';
 import { recordFigure } from '../record-figure.js';
-import { STALE_APPEND, traceOf } from '../testing/go-traces.js';
 import { measure } from '../ui/figure/text.js';
 import { all, parseHtml } from './html.js';
 import { generatedFiles, type PagePlan, planPage, writePage } from './index.js';

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { testSample } from '../testing/sample.js';
+import { testSample } from '../../testing/sample.js';
 import { Attempt } from './attempt.js';
 import { builtInProblems, playProblems } from './check.js';
 import { describeMove } from './describe.js';

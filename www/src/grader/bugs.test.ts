@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { fixture, type Release } from '../testing/examples.js';
-import { describeSample } from '../testing/sample.js';
+import { fixture, type Release } from '../../testing/examples.js';
+import { describeSample } from '../../testing/sample.js';
 import { grade } from './grade.js';
 import { record } from './record.js';
 import { replay } from './replay.js';

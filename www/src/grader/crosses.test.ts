@@ -1,7 +1,7 @@
 // No safe style hides a planted bug from the tests.
 
 import { expect, test } from 'vitest';
-import { testSample } from '../testing/sample.js';
+import { testSample } from '../../testing/sample.js';
 import { BUGS, type Bug, SAFE_BUGS } from './testing/bugs.js';
 import { SAFE_CROSSES, UNSAFE_CROSSES } from './testing/cross-results.js';
 import { cross, SAFE_STYLES, type SafeStyle, survives } from './testing/crosses.js';

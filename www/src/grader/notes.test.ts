@@ -1,7 +1,7 @@
 // The grader judges what a node does: any way of keeping time passes, and a safe departure from the paper is a note.
 
 import { describe, expect, test } from 'vitest';
-import { describeSample } from '../testing/sample.js';
+import { describeSample } from '../../testing/sample.js';
 import { grade } from './grade.js';
 import { record } from './record.js';
 import { plantedBug } from './testing/bugs.js';

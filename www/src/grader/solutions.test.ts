@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { describeSample } from '../testing/sample.js';
+import { describeSample } from '../../testing/sample.js';
 import { grade } from './grade.js';
 import { STAGES, STARTER, solution } from './testing/sources.js';
 import { VARIANTS } from './testing/variants.js';

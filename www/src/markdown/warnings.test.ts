@@ -1,7 +1,7 @@
 // Warnings about what a run does, and that their advice works. ` / ` separates lines.
 
 import { expect, test } from 'vitest';
-import { openCluster } from '../testing/open-cluster.js';
+import { openCluster } from '../../testing/open-cluster.js';
 import { figureWarnings } from './warnings.js';
 
 const warningsOf = (text: string) => figureWarnings({ source: text.replaceAll(' / ', '\n') });

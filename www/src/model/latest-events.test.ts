@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { atLessonStep } from '../testing/lesson-step.js';
+import { atLessonStep } from '../../testing/lesson-step.js';
 import { latestEvents } from './latest-events.js';
 
 const QUERY = { kinds: ['voteGranted', 'crashed'], limit: 3 } as const;

@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { sourceOf } from '../../../tools/scripts/build/paths.mjs';
+import { openCluster } from '../../testing/open-cluster.js';
 import { type Ability, atHead, type Run, type RunState } from '../engine/run.js';
 import { Cluster } from '../engine.js';
 import { en } from '../i18n/en/index.js';
@@ -12,7 +13,6 @@ import { openBaseline } from '../state/contrast-source.js';
 import { NO_MARKUP } from '../state/host.js';
 import { Store } from '../state/store.js';
 import { Workbench } from '../state/workbench.js';
-import { openCluster } from '../testing/open-cluster.js';
 import { tabsOf } from './tabs.js';
 
 function stateOf(state: RunState) {

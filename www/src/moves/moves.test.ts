@@ -1,4 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
+import { testSample } from '../../testing/sample.js';
 import type { Cluster } from '../engine.js';
 import { Random } from '../exercises/random.js';
 import { en } from '../i18n/en/index.js';
@@ -10,8 +12,6 @@ import { describeCluster, narrate, type UserMove } from '../narration/moves/narr
 import { recordFigure } from '../record-figure.js';
 import { RecordedRun } from '../recorded/recorded-run.js';
 import type { Source } from '../state/source.js';
-import { openCluster } from '../testing/open-cluster.js';
-import { testSample } from '../testing/sample.js';
 import { type BuiltInRequest, type ButtonMove, moveOn, whyUnavailable } from './offer.js';
 import { makeMove } from './play.js';
 import { takeOver } from './take-over.js';

@@ -1,6 +1,8 @@
 // Authors' buttons. `; ` separates the commands of a button, and ` / ` the lines of a text.
 
 import { expect, onTestFinished, test } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
+import { testSample } from '../../testing/sample.js';
 import type { Cluster } from '../engine.js';
 import { Random } from '../exercises/random.js';
 import { en } from '../i18n/en/index.js';
@@ -8,8 +10,6 @@ import { zh } from '../i18n/zh/index.js';
 import { isSpare } from '../model/index.js';
 import { narratePress } from '../narration/moves/button-press.js';
 import { narrate, type UserMove } from '../narration/moves/narrate.js';
-import { openCluster } from '../testing/open-cluster.js';
-import { testSample } from '../testing/sample.js';
 import { moveOn } from './offer.js';
 import { makeMove } from './play.js';
 import { compileButtons } from './press.js';

@@ -1,6 +1,7 @@
 // What the cards, Inspect and "Why is nothing happening?" say where a server knows less than what is so.
 
 import { expect, onTestFinished, test } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
 import type { Run } from '../engine/run.js';
 import type { Cluster } from '../engine.js';
 import { en } from '../i18n/en/index.js';
@@ -13,7 +14,6 @@ import { partitionOf } from '../moves/offer.js';
 import { record } from '../recorded/record.js';
 import { RecordedRun } from '../recorded/recorded-run.js';
 import { QuorumFinder } from '../state/quorum-finder.js';
-import { openCluster } from '../testing/open-cluster.js';
 import { drawing as copies } from './drawings/copies.js';
 import { drawing as disk } from './drawings/disk.js';
 import { ANYWHERE, type Drawing, type Focus } from './drawings/drawing.js';

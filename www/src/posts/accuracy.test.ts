@@ -1,7 +1,7 @@
 // Runs in which the obvious caption would be false or would mislead.
 
 import { expect, test } from 'vitest';
-import { type Staging, textsOf } from '../testing/staged-posts.js';
+import { type Staging, textsOf } from '../../testing/staged-posts.js';
 
 /** The patterns apply to all captions, joined by `|`. `never` applies to both languages. */
 type Case = Staging & { en: RegExp; zh: RegExp; never?: RegExp };

@@ -1,5 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { addressOf, choicesFor, figureOf, withCaptions } from '../../app/embed-builder/choices.js';
+import { openCluster } from '../../testing/open-cluster.js';
+import { testSample } from '../../testing/sample.js';
 import { MAX_HASH } from '../engine/link.js';
 import { type Action, type Cluster, STATUS } from '../engine.js';
 import { Random } from '../exercises/random.js';
@@ -11,8 +13,6 @@ import { scenarioNames } from '../state/scenarios.js';
 import type { Source } from '../state/source.js';
 import { captionMoments } from '../state/story/story.js';
 import { UndoStack } from '../state/undo-stack.js';
-import { openCluster } from '../testing/open-cluster.js';
-import { testSample } from '../testing/sample.js';
 
 const HOME = new URL('https://example.org/');
 

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { choicesFor, figureOf, withCaptions } from '../../app/embed-builder/choices.js';
+import { openCluster } from '../../testing/open-cluster.js';
+import { stage } from '../../testing/staged-posts.js';
 import type { Cluster } from '../engine.js';
 import { embedPageUrl } from '../state/embedding.js';
-import { openCluster } from '../testing/open-cluster.js';
-import { stage } from '../testing/staged-posts.js';
 
 const protocolEvents = (run: Cluster): string[] =>
   run.events({ limit: 100_000 }).flatMap(({ kind, text }) => (kind === 'acted' ? [] : text));

@@ -1,12 +1,12 @@
 // Compares the captions of random runs with the state at their steps. Actions come in bursts, so many share a caption.
 
 import { expect } from 'vitest';
+import { randomSandboxAction } from '../../testing/random-actions.js';
+import { testSample } from '../../testing/sample.js';
+import { captionsOf, stage } from '../../testing/staged-posts.js';
 import { type Action, type Cluster, RaftError, STATUS } from '../engine.js';
 import { Random } from '../exercises/random.js';
 import { leaderOf } from '../model/index.js';
-import { randomSandboxAction } from '../testing/random-actions.js';
-import { testSample } from '../testing/sample.js';
-import { captionsOf, stage } from '../testing/staged-posts.js';
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);
 const SERVERS = '((?:S\\d(?:, | and )?)+|(?:[Aa]ll )?[Ff]ive servers)';

@@ -1,7 +1,7 @@
 // Five stories, and their captions as reviewed transcripts. After a change of wording, read the new transcript against the events.
 
 import { expect, test } from 'vitest';
-import { captionsOf, type Staging, stage } from '../testing/staged-posts.js';
+import { captionsOf, type Staging, stage } from '../../testing/staged-posts.js';
 
 const STORIES: Record<string, Staging> = {
   'figure-8': {

@@ -3,10 +3,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
+import { testSample } from '../../testing/sample.js';
 import type { Run, RunState } from '../engine/run.js';
 import { type Action, Cluster } from '../engine.js';
 import { parseHighlight } from '../model/highlight.js';
-import { testSample } from '../testing/sample.js';
 import { record } from './record.js';
 import { RecordedRun } from './recorded-run.js';
 

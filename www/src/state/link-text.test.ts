@@ -1,10 +1,10 @@
 // A link to a run of a built-in scenario is short, and brings the words with it all the same.
 
 import { describe, expect, test } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
+import { testSample } from '../../testing/sample.js';
 import { decodeLink } from '../engine/link.js';
 import { Cluster } from '../engine.js';
-import { openCluster } from '../testing/open-cluster.js';
-import { testSample } from '../testing/sample.js';
 import { LONG_LINK } from './addresses.js';
 import { linkToRun, recordingIn } from './link-text.js';
 import { scenarioNames } from './scenarios.js';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
 import { en } from '../i18n/en/index.js';
 import { withPanelWords } from '../i18n/index.js';
 import { zh } from '../i18n/zh/index.js';
 import type { FigureOptions } from '../model/figure.js';
 import { record } from '../recorded/record.js';
 import { RecordedRun } from '../recorded/recorded-run.js';
-import { openCluster } from '../testing/open-cluster.js';
 import { openFile } from './files.js';
 import { lessonFor } from './lessons.js';
 import { openSource } from './source.js';

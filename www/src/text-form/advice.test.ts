@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
 import { RULE_NAMES } from '../catalog/names.js';
 import { failureOf } from '../engine/error.js';
 import { Cluster } from '../engine.js';
 import { chineseError } from '../i18n/zh/errors.js';
-import { openCluster } from '../testing/open-cluster.js';
 import { parse } from './parse.js';
 
 const open = (text: string) => openCluster({ script: text.replaceAll('; ', '\n') });

@@ -1,10 +1,10 @@
 // The option line `allow`. `; ` separates lines.
 
 import { expect, test, vi } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
 import { failureOf } from '../engine/error.js';
 import { chineseError } from '../i18n/zh/errors.js';
 import { checkAllow, parseAllow } from '../model/allow.js';
-import { openCluster } from '../testing/open-cluster.js';
 import { hasOnlyOptions, optionsIn } from './options.js';
 import { parse } from './parse.js';
 

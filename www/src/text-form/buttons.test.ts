@@ -1,8 +1,8 @@
 // The line `button`. ` / ` separates the lines of a text.
 
 import { expect, test, vi } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
 import { compile, record, warningsIn } from '../markdown/recorder.js';
-import { openCluster } from '../testing/open-cluster.js';
 import { buttonsIn } from './button-line.js';
 import { optionsIn } from './options.js';
 import { parse } from './parse.js';

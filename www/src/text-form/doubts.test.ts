@@ -1,9 +1,9 @@
 // Doubtful texts keep their meaning and get a warning, and errors keep their released reasons. `; ` separates lines.
 
 import { expect, test } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
 import { failureOf } from '../engine/error.js';
 import { chineseError } from '../i18n/zh/errors.js';
-import { openCluster } from '../testing/open-cluster.js';
 import { parse } from './parse.js';
 
 const lines = (text: string) => text.replaceAll('; ', '\n');

@@ -1,8 +1,8 @@
 // What the text form gives an editor. ` / ` separates lines.
 
 import { expect, test } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
 import { linesOf } from '../state/source.js';
-import { openCluster } from '../testing/open-cluster.js';
 import { suggest } from './completion.js';
 import { momentsOfLines, withoutFence, withoutOption } from './editing.js';
 import { tokensOf } from './tokens.js';

@@ -1,9 +1,9 @@
 // Names in quotes. `; ` separates lines.
 
 import { expect, test } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
 import { displayOf, readDisplay } from '../model/display.js';
 import { captionHighlights, parseHighlight } from '../model/highlight.js';
-import { openCluster } from '../testing/open-cluster.js';
 import { parse } from './parse.js';
 
 const lines = (text: string) => text.replaceAll('; ', '\n');

@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
+import { testSample } from '../../testing/sample.js';
 import { type Cluster, RaftError } from '../engine.js';
 import { chineseError } from '../i18n/zh/errors.js';
 import { displayOf } from '../model/display.js';
-import { openCluster } from '../testing/open-cluster.js';
-import { testSample } from '../testing/sample.js';
 import { optionsIn } from './options.js';
 import { parse } from './parse.js';
 

@@ -1,10 +1,10 @@
 // Commands that are joined or wrapped, and texts that have lost their line ends. ` / ` separates the lines of a text.
 
 import { expect, test } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
 import { failureOf } from '../engine/error.js';
 import { chineseError } from '../i18n/zh/errors.js';
 import { record } from '../markdown/recorder.js';
-import { openCluster } from '../testing/open-cluster.js';
 import { parse } from './parse.js';
 
 const read = (text: string) => parse(text.replaceAll(' / ', '\n'));

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
+import { testSample } from '../../testing/sample.js';
 import { type Cluster, RaftError } from '../engine.js';
 import { chineseError } from '../i18n/zh/errors.js';
 import type { Source } from '../state/source.js';
-import { openCluster } from '../testing/open-cluster.js';
-import { testSample } from '../testing/sample.js';
 import { optionsIn } from './options.js';
 import { MAX_CHARACTERS, MAX_LINES, parse } from './parse.js';
 

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { findAnchor } from '../../../../tools/scripts/build/core-places.mjs';
+import { testSample } from '../../../testing/sample.js';
 import { attach } from '../../devtools.js';
 import { Cluster, type EventView, type Scenario } from '../../engine.js';
-import { testSample } from '../../testing/sample.js';
 import { ANCHORS, type Place } from './anchors.js';
 import { decisionOf, explainEvent, explainStep, ruleDecides } from './explain.js';
 import { CORE_EVENTS } from './handling.js';

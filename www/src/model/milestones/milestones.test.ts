@@ -1,10 +1,10 @@
 // Compares the milestones of random runs with logs, frames and the client history, at every step.
 
 import { expect, test } from 'vitest';
+import { randomSandboxAction } from '../../../testing/random-actions.js';
+import { testSample } from '../../../testing/sample.js';
 import { Cluster, RaftError, ROLE, STATUS } from '../../engine.js';
 import { Random } from '../../exercises/random.js';
-import { randomSandboxAction } from '../../testing/random-actions.js';
-import { testSample } from '../../testing/sample.js';
 import { entryIn } from '../entry-history.js';
 import { isWrite, Milestones, type MilestoneType, milestonesAround, type WriteEntry } from './index.js';
 

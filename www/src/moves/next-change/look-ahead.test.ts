@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { PARTITION, sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
 import { type Action, Cluster } from '../../engine.js';
-import { PARTITION, sandboxAfter, WRITE } from '../../testing/sandbox-steps.js';
 import { findPreviousChange, nextChange } from './changes.js';
 import { expectsChange, findQuietPeriod, lookAheadMs } from './look-ahead.js';
 

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { checkStagingFacts } from '../../../testing/staging-facts.js';
 import { type Action, Cluster, type ClusterConfig, RaftError } from '../../engine.js';
 import { Random } from '../../exercises/random.js';
 import { en } from '../../i18n/en/index.js';
@@ -9,7 +10,6 @@ import { PRESETS } from '../../model/presets.js';
 import { isVisibleStep } from '../../model/step-events.js';
 import { nextMark } from '../../model/timeline-marks.js';
 import { describeDirected } from '../../narration/moves/staging/describe.js';
-import { checkStagingFacts } from '../../testing/staging-facts.js';
 import { direct } from './direct.js';
 import { MAX_TIMEOUTS } from './director.js';
 import { directedMoves } from './recorded.js';

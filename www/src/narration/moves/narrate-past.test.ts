@@ -1,14 +1,14 @@
 // Each kind of fact about the past, as the Sandbox words it in both languages.
 
 import { expect, test } from 'vitest';
+import { openCluster } from '../../../testing/open-cluster.js';
+import { randomSandboxAction } from '../../../testing/random-actions.js';
+import { testSample } from '../../../testing/sample.js';
 import { type Action, type Cluster, RaftError } from '../../engine.js';
 import { Random } from '../../exercises/random.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
 import { attempt } from '../../moves/play.js';
-import { openCluster } from '../../testing/open-cluster.js';
-import { randomSandboxAction } from '../../testing/random-actions.js';
-import { testSample } from '../../testing/sample.js';
 import { narrate, type UserMove } from './narrate.js';
 
 /** A number is a time to wait, in milliseconds. */

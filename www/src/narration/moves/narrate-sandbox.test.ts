@@ -1,12 +1,12 @@
 // The sentences that only the Sandbox's free play has.
 
 import { expect, onTestFinished, test } from 'vitest';
+import { PARTITION, sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
 import type { Action, Cluster } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
 import { leaderOf } from '../../model/index.js';
 import { direct } from '../../moves/staging/direct.js';
-import { PARTITION, sandboxAfter, WRITE } from '../../testing/sandbox-steps.js';
 import { freePlay } from './free-play.js';
 import { narrate, narrateCluster } from './narrate.js';
 

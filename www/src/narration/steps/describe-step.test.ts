@@ -1,4 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { openCluster } from '../../../testing/open-cluster.js';
+import { testSample } from '../../../testing/sample.js';
 import { RULE_NAMES } from '../../catalog/names.js';
 import type { EventData } from '../../catalog/types.js';
 import { type Action, Cluster, type EventView, STATUS } from '../../engine.js';
@@ -9,8 +11,6 @@ import { zh } from '../../i18n/zh/index.js';
 import { displayOf } from '../../model/display.js';
 import { leaderOf } from '../../model/index.js';
 import { eventsOfStep, isVisibleStep } from '../../model/step-events.js';
-import { openCluster } from '../../testing/open-cluster.js';
-import { testSample } from '../../testing/sample.js';
 import { describeStep } from './describe-step.js';
 
 async function sentencesOf(text: string, names?: string[]): Promise<string> {

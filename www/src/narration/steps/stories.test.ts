@@ -1,6 +1,7 @@
 // What Next change tells in the Sandbox, from the first stage of a snapshot or a membership change to the last.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { PARTITION, type SandboxLine, sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
 import { attach } from '../../devtools.js';
 import { type Action, type Cluster, type EventView, RaftError } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
@@ -10,7 +11,6 @@ import type { Preset } from '../../model/presets.js';
 import { eventsOfStep, isVisibleStep } from '../../model/step-events.js';
 import { findPreviousChange, nextChange, type Stops } from '../../moves/next-change/changes.js';
 import { newsFinder } from '../../moves/next-change/removed-campaigns.js';
-import { PARTITION, type SandboxLine, sandboxAfter, WRITE } from '../../testing/sandbox-steps.js';
 import { describeStep } from './describe-step.js';
 
 /** Each stage's sentence, whose first group is a server, and the event that this server must have in the step. */

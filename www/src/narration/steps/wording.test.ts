@@ -1,14 +1,14 @@
 // The sentences of particular steps, in both languages.
 
 import { expect, test } from 'vitest';
+import { randomSandboxAction } from '../../../testing/random-actions.js';
+import { testSample } from '../../../testing/sample.js';
+import { PARTITION, type SandboxLine, sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
 import { type Cluster, RaftError } from '../../engine.js';
 import { Random } from '../../exercises/random.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
 import { eventsOfStep } from '../../model/step-events.js';
-import { randomSandboxAction } from '../../testing/random-actions.js';
-import { testSample } from '../../testing/sample.js';
-import { PARTITION, type SandboxLine, sandboxAfter, WRITE } from '../../testing/sandbox-steps.js';
 import { describeStep } from './describe-step.js';
 
 const sentences = (run: Cluster, step = run.frame().header.step): string[] =>

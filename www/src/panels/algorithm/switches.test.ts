@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { testSample } from '../../../testing/sample.js';
 import { RULE_NAMES } from '../../catalog/names.js';
 import { Cluster, type Scenario } from '../../engine.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
@@ -9,7 +10,6 @@ import { explainStep } from '../../model/algorithm/explain.js';
 import { ALGORITHM_RULES, type RuleId, switchThatChanges } from '../../model/algorithm/rules.js';
 import type { Applied } from '../../model/algorithm/types.js';
 import type { RuleName } from '../../model/index.js';
-import { testSample } from '../../testing/sample.js';
 import { changeOf, sentenceOf } from './wording.js';
 
 /** These belong to the software around the node, so no rule of the panel depends on them. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { atLessonStep } from '../../../testing/lesson-step.js';
 import { en } from '../../i18n/en/index.js';
-import { atLessonStep } from '../../testing/lesson-step.js';
 import { appendFacts, drawing } from './append.js';
 import { ANYWHERE } from './drawing.js';
 

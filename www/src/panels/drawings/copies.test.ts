@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { atLessonStep } from '../../../testing/lesson-step.js';
 import { en } from '../../i18n/en/index.js';
-import { atLessonStep } from '../../testing/lesson-step.js';
 import { copiesFacts, drawing } from './copies.js';
 import { ANYWHERE } from './drawing.js';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { atLessonStep } from '../../../testing/lesson-step.js';
 import { en } from '../../i18n/en/index.js';
-import { atLessonStep } from '../../testing/lesson-step.js';
 import { cowFacts, drawing } from './cow.js';
 
 const COW = { scenario: 'copy-on-write' };

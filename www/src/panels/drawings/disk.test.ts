@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { atLessonStep } from '../../../testing/lesson-step.js';
 import { en } from '../../i18n/en/index.js';
-import { atLessonStep } from '../../testing/lesson-step.js';
 import { diskFacts, drawing } from './disk.js';
 
 const VOTE = { scenario: 'forget-the-vote' };

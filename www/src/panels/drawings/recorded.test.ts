@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { readLesson } from '../../../../tools/scripts/site/lesson-files.mjs';
+import { atLessonStep } from '../../../testing/lesson-step.js';
+import { testSample } from '../../../testing/sample.js';
 import { parseHighlight, targetsOf } from '../../model/highlight.js';
 import type { Lesson } from '../../model/lesson.js';
 import { recordFigure } from '../../record-figure.js';
 import { RecordedRun } from '../../recorded/recorded-run.js';
 import { scenarioNames } from '../../state/scenarios.js';
-import { atLessonStep } from '../../testing/lesson-step.js';
-import { testSample } from '../../testing/sample.js';
 import { DRAWINGS } from './registry.js';
 
 const drawingsIn = (highlight = '') => targetsOf(parseHighlight(highlight), 'drawing');

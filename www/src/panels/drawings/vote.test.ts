@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { atLessonStep } from '../../../testing/lesson-step.js';
+import { openCluster } from '../../../testing/open-cluster.js';
 import { en } from '../../i18n/en/index.js';
-import { atLessonStep } from '../../testing/lesson-step.js';
-import { openCluster } from '../../testing/open-cluster.js';
 import { ANYWHERE, type Focus } from './drawing.js';
 import { drawing, voteFacts } from './vote.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { atLessonStep } from '../../../testing/lesson-step.js';
 import { type FrameServer, MEMBER, ROLE, STATUS } from '../../engine.js';
-import { atLessonStep } from '../../testing/lesson-step.js';
 import { type Comparable, firstConflict, hasLogMatching, referenceOf } from './log-conflicts.js';
 
 /** Servers in the order of their ids, which run, follow and vote unless said otherwise. */

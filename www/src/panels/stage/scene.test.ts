@@ -3,6 +3,8 @@
 import { expect, test } from 'vitest';
 import { readCurriculum } from '../../../../tools/scripts/site/course.mjs';
 import { readLesson } from '../../../../tools/scripts/site/lesson-files.mjs';
+import { openCluster } from '../../../testing/open-cluster.js';
+import { testSample } from '../../../testing/sample.js';
 import type { BaselineRun } from '../../engine/baseline-run.js';
 import { can, type Run } from '../../engine/run.js';
 import { Cluster } from '../../engine.js';
@@ -17,8 +19,6 @@ import { RunSummary } from '../../state/run-summary.js';
 import { scenarioNames } from '../../state/scenarios.js';
 import { moveTo } from '../../state/story/pacing.js';
 import { pacedRun } from '../../state/story/story.js';
-import { openCluster } from '../../testing/open-cluster.js';
-import { testSample } from '../../testing/sample.js';
 import { nameWidth } from '../../ui/figure/names.js';
 import { stageLabels } from '../baseline/labels.js';
 import { clearLosses } from './clear-losses.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PARTITION, type SandboxLine, sandboxAfter, WRITE } from '../../testing/sandbox-steps.js';
+import { PARTITION, type SandboxLine, sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
 import { isWaiting } from './waiting.js';
 
 test.each<[string, boolean, SandboxLine[]]>([

@@ -1,13 +1,13 @@
 // What "Why is nothing happening?" says about a leader that too few servers follow.
 
 import { expect, test } from 'vitest';
+import { openCluster } from '../../../testing/open-cluster.js';
+import { PARTITION, sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
 import type { Action, Cluster } from '../../engine.js';
 import { findingInEnglish } from '../../i18n/en/findings.js';
 import { findingInChinese } from '../../i18n/zh/findings.js';
 import { leaderOf } from '../../model/index.js';
 import { NO_FACTS } from '../../model/stage-facts.js';
-import { openCluster } from '../../testing/open-cluster.js';
-import { PARTITION, sandboxAfter, WRITE } from '../../testing/sandbox-steps.js';
 import { findings, readScene, stops } from './stalls.js';
 
 function why(run: Cluster) {

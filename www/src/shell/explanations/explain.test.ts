@@ -1,6 +1,8 @@
 // The explanations, against what the engine says and does. `; ` separates the lines of a text.
 
 import { expect, test } from 'vitest';
+import { MEMBERSHIP_SCENES, textOf } from '../../../testing/membership-scenes.js';
+import { openCluster } from '../../../testing/open-cluster.js';
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import { en } from '../../i18n/en/index.js';
@@ -9,8 +11,6 @@ import { zh } from '../../i18n/zh/index.js';
 import { record } from '../../markdown/recorder.js';
 import { isSpare, KIND_NAMES } from '../../model/index.js';
 import { RecordedRun } from '../../recorded/recorded-run.js';
-import { MEMBERSHIP_SCENES, textOf } from '../../testing/membership-scenes.js';
-import { openCluster } from '../../testing/open-cluster.js';
 import { type DrawnCell, type Explanation, explainCell, explainMessage, explainTimer } from './explain.js';
 
 const said = (explanation: Explanation | null) => explanation && `${explanation.heading} | ${explanation.text}`;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { openCluster } from '../../../testing/open-cluster.js';
 import { compileButtons } from '../../moves/press.js';
-import { openCluster } from '../../testing/open-cluster.js';
 import { positionOf } from '../story/pacing.js';
 import { PLANNED_SPEED, planMovePace } from './move-pace.js';
 

@@ -1,4 +1,8 @@
 import { expect, test } from 'vitest';
+import { randomSandboxAction } from '../../../../testing/random-actions.js';
+import { testSample } from '../../../../testing/sample.js';
+import { sandboxAfter, WRITE } from '../../../../testing/sandbox-steps.js';
+import { checkStagingFacts } from '../../../../testing/staging-facts.js';
 import { type Action, Cluster, RaftError } from '../../../engine.js';
 import { Random } from '../../../exercises/random.js';
 import { en } from '../../../i18n/en/index.js';
@@ -8,10 +12,6 @@ import { leaderOf } from '../../../model/index.js';
 import { PRESETS } from '../../../model/presets.js';
 import { direct } from '../../../moves/staging/direct.js';
 import { directedMoves } from '../../../moves/staging/recorded.js';
-import { randomSandboxAction } from '../../../testing/random-actions.js';
-import { testSample } from '../../../testing/sample.js';
-import { sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
-import { checkStagingFacts } from '../../../testing/staging-facts.js';
 import { describeDirected } from './describe.js';
 
 const SPLIT: DirectedMove = { kind: 'splitVote' };

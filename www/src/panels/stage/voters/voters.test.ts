@@ -1,6 +1,7 @@
 // What is drawn about membership, against the engine.
 
 import { expect, test } from 'vitest';
+import { testSample } from '../../../../testing/sample.js';
 import type { Run } from '../../../engine/run.js';
 import { Cluster } from '../../../engine.js';
 import { Random } from '../../../exercises/random.js';
@@ -13,7 +14,6 @@ import { readMembership } from '../../../model/membership.js';
 import { record } from '../../../recorded/record.js';
 import { RecordedRun } from '../../../recorded/recorded-run.js';
 import { RunWriter } from '../../../recorded/writer.js';
-import { testSample } from '../../../testing/sample.js';
 import { describeServer } from '../../../ui/describe-server.js';
 import { THEME } from '../../../ui/figure/mark-view.js';
 import { measure } from '../../../ui/figure/text.js';

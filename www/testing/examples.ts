@@ -19,10 +19,10 @@ export const RELEASES = [
 export type Release = (typeof RELEASES)[number];
 
 const ENTRIES: Record<string, () => Promise<unknown>> = {
-  'raft-playground/engine': () => import('../engine.js'),
-  'raft-playground/workshop': () => import('../workshop.js'),
-  'raft-playground/node': () => import('../node.js'),
-  'raft-playground/devtools': () => import('../devtools.js'),
+  'raft-playground/engine': () => import('../src/engine.js'),
+  'raft-playground/workshop': () => import('../src/workshop.js'),
+  'raft-playground/node': () => import('../src/node.js'),
+  'raft-playground/devtools': () => import('../src/devtools.js'),
 };
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
 
@@ -38,7 +38,7 @@ export function runProgram(code: string, scope: Record<string, unknown> = {}): P
 
 /** A file that a release wrote. */
 export function fixture(release: Release, name: string): string {
-  return readFileSync(new URL(`../../fixtures/${release}/${name}`, import.meta.url), 'utf8');
+  return readFileSync(new URL(`../fixtures/${release}/${name}`, import.meta.url), 'utf8');
 }
 
 /** The rows of a release's file in JSON lines. */

@@ -1,9 +1,9 @@
 import { onTestFinished } from 'vitest';
-import type { Cluster } from '../engine.js';
-import { lessonFor } from '../state/lessons.js';
-import type { Source } from '../state/source.js';
-import { moveTo } from '../state/story/pacing.js';
-import { pacedRun } from '../state/story/story.js';
+import type { Cluster } from '../src/engine.js';
+import { lessonFor } from '../src/state/lessons.js';
+import type { Source } from '../src/state/source.js';
+import { moveTo } from '../src/state/story/pacing.js';
+import { pacedRun } from '../src/state/story/story.js';
 import { openCluster } from './open-cluster.js';
 
 /** A built-in scenario at a step of its lesson. It is disposed of when the test ends. */

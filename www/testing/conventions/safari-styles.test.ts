@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { at } from '../../tools/scripts/build/paths.mjs';
+import { at } from '../../../tools/scripts/build/paths.mjs';
 
 test('no `text-decoration` has several values, which Safari before 26.2 drops', () => {
   const folder = at('www/src');

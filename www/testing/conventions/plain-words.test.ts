@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-const root = new URL('../../', import.meta.url);
+const root = new URL('../../../', import.meta.url);
 
 /** Each standard term, and the words and phrases that it replaces. */
 const REPLACES: Record<string, string[]> = {
@@ -140,7 +140,7 @@ const TITLE = /(?:(?<![.\w])(?:test|describe)(?:\.\w+)*|\))\(\s*(['"`])((?:\\.|(
 
 const titlesIn = (source: string): string[] => [...source.matchAll(TITLE)].map(([, , title = '']) => title);
 
-test.each(['www/src/', 'www/app/', 'www/e2e/', 'www/consumers/', 'tools/scripts/'])(
+test.each(['www/src/', 'www/app/', 'www/e2e/', 'www/consumers/', 'www/testing/', 'tools/scripts/'])(
   'test titles in %s: no invented words',
   (folder) => {
     const paths = readdirSync(new URL(folder, root), { recursive: true, encoding: 'utf8' })

@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
-import { at } from '../../tools/scripts/build/paths.mjs';
+import { at } from '../../../tools/scripts/build/paths.mjs';
 
 /** What may carry `:has()` in each style sheet. For anything that holds a view, set a class where it is drawn. */
 const ALLOWED: Record<string, string[]> = {

@@ -39,7 +39,7 @@ const LAYERS = [
 /** The released `Cluster.export()` loads the workshop. */
 const EXCEPTIONS = ['engine/cluster.ts → workshop.js'];
 
-const ROOT = new URL('./', import.meta.url);
+const ROOT = new URL('../../src/', import.meta.url);
 const partOf = (path: string) => path.split(/[/.]/)[0] ?? '';
 const rankOf = (path: string) => (LAYERS.includes(partOf(path)) ? LAYERS.indexOf(partOf(path)) : LAYERS.length);
 

@@ -1,15 +1,15 @@
 // Stages runs as a user of the Sandbox does, and reads the captions of their posts.
 
 import { onTestFinished } from 'vitest';
-import type { Cluster } from '../engine.js';
-import { type Language, loadStrings } from '../i18n/index.js';
-import { leaderOf } from '../model/index.js';
-import type { Preset } from '../model/presets.js';
-import { isCandidate } from '../model/reach/connectivity.js';
-import { direct } from '../moves/staging/direct.js';
-import type { Caption } from '../posts/annotations.js';
-import { annotateRun } from '../posts/auto-captions.js';
-import { Operator } from '../state/operator.js';
+import type { Cluster } from '../src/engine.js';
+import { type Language, loadStrings } from '../src/i18n/index.js';
+import { leaderOf } from '../src/model/index.js';
+import type { Preset } from '../src/model/presets.js';
+import { isCandidate } from '../src/model/reach/connectivity.js';
+import { direct } from '../src/moves/staging/direct.js';
+import type { Caption } from '../src/posts/annotations.js';
+import { annotateRun } from '../src/posts/auto-captions.js';
+import { Operator } from '../src/state/operator.js';
 import { openCluster } from './open-cluster.js';
 
 export interface Staging {

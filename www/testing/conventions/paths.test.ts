@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { at } from '../../tools/scripts/build/paths.mjs';
+import { at } from '../../../tools/scripts/build/paths.mjs';
 
 const UNTRACKED = ['node_modules', 'target', 'dist', 'generated', '.git'];
 

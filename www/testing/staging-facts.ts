@@ -1,13 +1,13 @@
 // Reads the English sentences about a staging move, and compares each fact in them with the run's events and state.
 
 import { expect } from 'vitest';
-import type { Cluster, EventView } from '../engine.js';
-import { en } from '../i18n/en/index.js';
-import { zh } from '../i18n/zh/index.js';
-import type { RecordedMove } from '../model/directed-move.js';
-import { isRuleOn } from '../model/majority.js';
-import { Reach } from '../model/reach/reach.js';
-import { describeDirected } from '../narration/moves/staging/describe.js';
+import type { Cluster, EventView } from '../src/engine.js';
+import { en } from '../src/i18n/en/index.js';
+import { zh } from '../src/i18n/zh/index.js';
+import type { RecordedMove } from '../src/model/directed-move.js';
+import { isRuleOn } from '../src/model/majority.js';
+import { Reach } from '../src/model/reach/reach.js';
+import { describeDirected } from '../src/narration/moves/staging/describe.js';
 
 const numbers = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
 const sorted = (ids: Iterable<number>): number[] => [...new Set(ids)].sort((a, b) => a - b);

@@ -1,9 +1,9 @@
 // The programs and documents in the docs of each release do what those docs say. Pages are in e2e/releases/released-pages.spec.ts.
 
 import { describe, expect, test } from 'vitest';
-import { Cluster } from './engine.js';
-import { example, RELEASES, type Release, runProgram } from './testing/examples.js';
-import { Workshop } from './workshop.js';
+import { Cluster } from '../../src/engine.js';
+import { Workshop } from '../../src/workshop.js';
+import { example, RELEASES, type Release, runProgram } from '../examples.js';
 
 const STALE_READ = `{:process 0, :type :invoke, :f :write, :value 1}
 {:process 0, :type :ok, :f :write, :value 1}

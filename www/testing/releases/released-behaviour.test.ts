@@ -2,12 +2,12 @@
 // releases' own builds: never regenerate them.
 
 import { describe, expect, test } from 'vitest';
-import { observe } from '../../tools/scripts/checks/behaviour.mjs';
-import { Cluster } from './engine.js';
-import { compile } from './markdown/recorder.js';
-import { RaftNode } from './node.js';
-import { RELEASES, rows } from './testing/examples.js';
-import { Workshop } from './workshop.js';
+import { observe } from '../../../tools/scripts/checks/behaviour.mjs';
+import { Cluster } from '../../src/engine.js';
+import { compile } from '../../src/markdown/recorder.js';
+import { RaftNode } from '../../src/node.js';
+import { Workshop } from '../../src/workshop.js';
+import { RELEASES, rows } from '../examples.js';
 
 const build = { Cluster, RaftNode, workshop: Workshop.shared(), compile };
 
