@@ -1,4 +1,4 @@
-// Gives a failure that no broken rule explains the observations of www/src/go-lab/facts.ts.
+// Gives a failure that no broken rule explains the observations of www/src/course/go-test/facts.ts.
 
 import { readFileSync, statSync } from 'node:fs';
 import { loadBaker } from '../baker.mjs';

@@ -46,8 +46,8 @@ async function go() {
 main(async () => {
   /** @type {typeof import('../../www/src/build.js')} */
   const { grade } = await loadTool('www/src/build.ts');
-  /** @type {typeof import('../../www/src/grader/testing/clocks.js')} */
-  const { polling } = await loadTool('www/src/grader/testing/clocks.ts');
+  /** @type {typeof import('../../www/src/course/grader/testing/clocks.js')} */
+  const { polling } = await loadTool('www/src/course/grader/testing/clocks.ts');
   const js = readFileSync(at('content/solutions/stage-4.js'), 'utf8');
   const nodes = Object.entries({
     JavaScript: js,

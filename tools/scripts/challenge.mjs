@@ -22,7 +22,7 @@ if (names.length === 0 || (searchMs !== undefined && !(searchMs > 0))) {
   console.error('usage: npm run challenge -- ID|FILE… [--quiet] [--moves=LIST] [--rule-on] [--search=SECONDS]');
   process.exit(2);
 }
-const { checkText } = await loadTool('www/src/challenge/tool.ts');
+const { checkText } = await loadTool('www/src/course/challenge/tool.ts');
 for (const name of names) {
   const isFile = /\.(ya?ml|json)$/i.test(name);
   const file = isFile

@@ -15,7 +15,7 @@ if (ids.length === 0) {
   console.error('usage: npm run lesson -- ID… [--quiet] [--trace=RUN]');
   process.exit(2);
 }
-const { checkLesson, traceScript } = await loadTool('www/src/lessons/tool.ts');
+const { checkLesson, traceScript } = await loadTool('www/src/course/lessons/tool.ts');
 for (const id of ids) {
   /** @type {string[]} */
   let problems = [];

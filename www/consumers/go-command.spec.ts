@@ -63,7 +63,7 @@ beforeAll(async () => {
 beforeEach(() => {
   temporary = mkdtempSync(project.at('tmp-'));
   rmSync(lab, { recursive: true, force: true });
-  cpSync(at('www/src/go-lab/testing/hook'), join(lab, 'src'), { recursive: true });
+  cpSync(at('www/src/course/go-test/testing/hook'), join(lab, 'src'), { recursive: true });
   write('go.mod', 'module lab\n\ngo 1.15\n');
   write('raft/command_test.go', TESTS);
 });

@@ -7,8 +7,8 @@ import { beforeAll, beforeEach, expect, test } from 'vitest';
 import { at } from '../../tools/scripts/build/paths.mjs';
 import { blocksOf } from '../../tools/scripts/docs/source.mjs';
 import { readFailureFile } from '../app/build/read-failure-file.js';
-import { replay } from '../src/grader/replay.js';
-import { assemble, moduleNode } from '../src/grader/testing/modules.js';
+import { replay } from '../src/course/grader/replay.js';
+import { assemble, moduleNode } from '../src/course/grader/testing/modules.js';
 import { Project } from './support/project.js';
 
 const solution = (stage: number) => readFileSync(at(`content/solutions/stage-${stage}.js`), 'utf8');

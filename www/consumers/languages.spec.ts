@@ -9,7 +9,7 @@ import { isNewerRust } from '../../tools/scripts/build/prerequisites.mjs';
 import { ask } from '../../tools/scripts/build/run.mjs';
 import { TRIPLE, wasmToolchain } from '../../tools/scripts/build/wasm-toolchain.mjs';
 import { readFailureFile } from '../app/build/read-failure-file.js';
-import { replay } from '../src/grader/replay.js';
+import { replay } from '../src/course/grader/replay.js';
 import { Project } from './support/project.js';
 
 let project: Project;

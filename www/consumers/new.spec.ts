@@ -51,7 +51,7 @@ test.for(['js', 'rust'])('the commands for %s are the same in every shell', (lan
 });
 
 test.for([
-  ['js', 'www/src/grader/interface.ts', /interface Context \{.*?\n\}/s, /^ {2}(?:readonly )?(\w+\(?)/gm],
+  ['js', 'www/src/course/grader/interface.ts', /interface Context \{.*?\n\}/s, /^ {2}(?:readonly )?(\w+\(?)/gm],
   ['go', 'build/go/types.go', /type Context interface.*?\n\}/s, /^\t(\w+\()/gm],
   ['rust', 'build/rust/src/lib.rs', /struct Context.*?impl Context.*?\n\}/s, /pub (?:fn )?(\w+\(?)/g],
 ] as const)('the README for %s lists every field and method of ctx', ([language, file, declaration, member]) => {

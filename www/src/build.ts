@@ -1,17 +1,17 @@
 // `raft-playground/build`: the tests of the Build page, and the types of the interface that they test.
 
-import { testsOf as listTests } from './grader/tests.js';
-import { between, demand } from './grader/trial.js';
-import type { Stage, TestInfo, Text } from './grader/types.js';
+import { testsOf as listTests } from './course/grader/tests.js';
+import { between, demand } from './course/grader/trial.js';
+import type { Stage, TestInfo, Text } from './course/grader/types.js';
 import { ruleSentences as en } from './i18n/en/algorithm-rules.js';
 import { ruleSentences as zh } from './i18n/zh/algorithm-rules.js';
 import type { RuleId } from './model/algorithm/rules.js';
 
-export { describeAction } from './grader/actions.js';
-export { type FailureFile, failureFile, type ModuleFailureFile } from './grader/failure-file.js';
-export { grade } from './grader/grade.js';
-export type * from './grader/interface.js';
-export { record } from './grader/record.js';
+export { describeAction } from './course/grader/actions.js';
+export { type FailureFile, failureFile, type ModuleFailureFile } from './course/grader/failure-file.js';
+export { grade } from './course/grader/grade.js';
+export type * from './course/grader/interface.js';
+export { record } from './course/grader/record.js';
 export type {
   Action,
   Failure,
@@ -29,7 +29,7 @@ export type {
   Text,
   TimedAction,
   Trial,
-} from './grader/types.js';
+} from './course/grader/types.js';
 
 /** The tests of a stage, in the order in which `grade` runs them. Throws a `TypeError` if there is no such stage. */
 export function testsOf(stage: Stage): TestInfo[] {

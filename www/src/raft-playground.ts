@@ -136,7 +136,7 @@ export class RaftPlayground extends Base {
       isUnclosed(this)
         ? Promise.reject(new Error(UNCLOSED))
         : this.hasAttribute('challenge')
-          ? import('./shell/challenge.js')
+          ? import('./course/challenge/views/challenge.js')
           : needsNoApplication(this)
             ? import('./shell/recorded-figure.js')
             : import('./shell/application.js'),

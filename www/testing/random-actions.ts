@@ -1,5 +1,5 @@
+import type { Random } from '../src/course/exercises/random.js';
 import { type Action, type Cluster, STATUS } from '../src/engine.js';
-import type { Random } from '../src/exercises/random.js';
 
 /** Any action that the Sandbox offers, apart from those that break Raft's assumptions. Keys and values repeat. The engine may refuse it. */
 export function randomSandboxAction(run: Cluster, random: Random): Action {

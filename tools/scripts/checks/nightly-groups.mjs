@@ -19,8 +19,8 @@ export const NIGHTLY_GROUPS = {
     requireRust();
     return sweeps(args);
   },
-  exercises: unit('src/exercises/'),
-  mutants: unit('src/grader/'),
+  exercises: unit('src/course/exercises/'),
+  mutants: unit('src/course/grader/'),
   recordings: unit('src/recorded/'),
   async firefox(args) {
     await buildFor('firefox');
@@ -51,7 +51,7 @@ export const NIGHTLY_GROUPS = {
     if (!supportedGo()) throw new Missing(`This group needs ${SUPPORTED}: https://go.dev/dl/`);
     await setUp({ quick: true });
     // All tiers, since each version of Go has a job.
-    return vitest('unit', 'nightly or not nightly', ['src/go-lab/', ...args]);
+    return vitest('unit', 'nightly or not nightly', ['src/course/go-test/', ...args]);
   },
   git: inConsumers('consumers/git.spec.ts'),
   async fuzz(scripts) {

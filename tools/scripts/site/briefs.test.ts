@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import type { Text } from '../../../www/src/grader/types.js';
+import type { Text } from '../../../www/src/course/grader/types.js';
 import { ALGORITHM_RULES } from '../../../www/src/model/algorithm/rules.js';
 
 interface Brief {

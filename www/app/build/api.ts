@@ -1,6 +1,6 @@
 // The interface of a node, as the completion and the reference under each brief describe it.
 
-import type { Context, Handler, Message, Stage, Text } from '../../src/grader/types.js';
+import type { Context, Handler, Message, Stage, Text } from '../../src/course/grader/types.js';
 
 export interface Member extends Text {
   /** The parameter list of a function. */

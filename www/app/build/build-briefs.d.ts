@@ -13,7 +13,7 @@ declare module 'build-briefs' {
   }
 
   export interface Course {
-    briefs: Record<import('../../src/grader/types.js').Stage, Brief>;
+    briefs: Record<import('../../src/course/grader/types.js').Stage, Brief>;
     /** The topic of every lesson, by its id. */
     lessons: Map<string, string>;
     /** Every rule of the Algorithm panel, by its id. */

@@ -1,6 +1,6 @@
 // The state of the Build page, and what its buttons do.
 
-import type { Failure, Problem, Progress, Report, Source, Stage, Trial } from '../../src/grader/types.js';
+import type { Failure, Problem, Progress, Report, Source, Stage, Trial } from '../../src/course/grader/types.js';
 import type { Language } from '../../src/i18n/index.js';
 import { finished, markFinished } from '../progress.js';
 import { hashOf, parseHash, STAGES, trialsIn } from './address.js';

@@ -1,6 +1,6 @@
-import { FAILURE_FORMAT } from '../../src/grader/failure-file.js';
-import { checkTrial, demand } from '../../src/grader/trial.js';
-import type { Source, Trial } from '../../src/grader/types.js';
+import { FAILURE_FORMAT } from '../../src/course/grader/failure-file.js';
+import { checkTrial, demand } from '../../src/course/grader/trial.js';
+import type { Source, Trial } from '../../src/course/grader/types.js';
 
 /** Reads what `raft-playground grade` wrote. Throws an error that names what is wrong. */
 export function readFailureFile(text: string): { source: Source; trial: Trial; hash: string } {

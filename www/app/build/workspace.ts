@@ -1,8 +1,8 @@
 // The code that the page shows: the learner's own, or a preview of other code, which leaves their own untouched.
 
 import STARTER from '../../../build/starter.js?raw';
-import { isWasm, MAX_MODULE_MB } from '../../src/grader/module/limits.js';
-import type { Source, Stage, Trial } from '../../src/grader/types.js';
+import type { Source, Stage, Trial } from '../../src/course/grader/types.js';
+import { isWasm, MAX_MODULE_MB } from '../../src/course/grader/wasm/limits.js';
 import { copyText } from '../../src/util/clipboard.js';
 import { readText } from '../../src/util/decode.js';
 import { download } from '../../src/util/download.js';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { POLICY } from '../../../tools/scripts/site/policy.mjs';
-import { solution } from '../../src/grader/testing/sources.js';
+import { solution } from '../../src/course/grader/testing/sources.js';
 import { runTests } from '../support/build-page.js';
 import { useSite } from '../support/harness.js';
 import { startStaticHost } from '../support/static-host.js';

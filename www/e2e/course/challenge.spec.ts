@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { encodeMoves, type Move } from '../../src/challenge/index.js';
+import { encodeMoves, type Move } from '../../src/course/challenge/index.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import type { PlaygroundEvents } from '../../src/state/run-monitor.js';
 import { faults } from '../support/axe.js';

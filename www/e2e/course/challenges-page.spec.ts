@@ -8,7 +8,7 @@ import { readPuzzles, readTask } from '../../../tools/scripts/site/challenge-fil
 import { learnPath } from '../../../tools/scripts/site/page.mjs';
 import { POLICY } from '../../../tools/scripts/site/policy.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
-import { checkedChallenge, decodeMoves, encodeMoves } from '../../src/challenge/index.js';
+import { checkedChallenge, decodeMoves, encodeMoves } from '../../src/course/challenge/index.js';
 import { plainText } from '../../src/model/lesson.js';
 import { faults } from '../support/axe.js';
 import { useSite } from '../support/harness.js';

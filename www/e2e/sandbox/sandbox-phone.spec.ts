@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { readPuzzle } from '../../../tools/scripts/site/challenge-files.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
-import { checkedChallenge, encodeMoves } from '../../src/challenge/index.js';
+import { checkedChallenge, encodeMoves } from '../../src/course/challenge/index.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { isInView, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';

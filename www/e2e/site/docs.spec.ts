@@ -124,7 +124,7 @@ test('the references are complete', { tags: 'quick' }, async () => {
       [...tags].map(([, name = '']) => name),
     ),
   ).toEqual([]);
-  const learners = readFileSync(at('www/src/grader/interface.ts'), 'utf8').match(/(?<=^export \w+ )\w+/gm) ?? [];
+  const learners = readFileSync(at('www/src/course/grader/interface.ts'), 'utf8').match(/(?<=^export \w+ )\w+/gm) ?? [];
   expect(missing('api-build.html', [...Object.keys(build), ...learners])).toEqual([]);
   expect(missing('scenario-format.html', types)).toEqual([]);
   // An inherited field has its own type, not the type parameter of its base.

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { learnPath } from '../../../tools/scripts/site/page.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
 import type { Attempt } from '../../app/challenges/attempts.js';
-import { encodeMoves } from '../../src/challenge/index.js';
+import { encodeMoves } from '../../src/course/challenge/index.js';
 import { faults } from '../support/axe.js';
 import { useSite } from '../support/harness.js';
 import { chooseLanguage, followBarLink } from '../support/site-bar.js';

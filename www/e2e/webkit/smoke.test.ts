@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { serveSite } from '../../../tools/scripts/build/site.mjs';
 import { fiveMinutesPath } from '../../../tools/scripts/site/page.mjs';
 import { hashOf, packCode, parseHash, unpackCode } from '../../app/build/address.js';
-import { edited, STARTER, solution } from '../../src/grader/testing/sources.js';
+import { edited, STARTER, solution } from '../../src/course/grader/testing/sources.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { useWebKit } from './driver.js';
 

@@ -2,8 +2,8 @@
 
 import { textContent } from 'domutils';
 import { expect, test } from 'vitest';
+import { randomOf } from '../course/grader/simulation/random.js';
 import { figureOf } from '../element/attributes.js';
-import { randomOf } from '../grader/random.js';
 import { record } from '../markdown/recorder.js';
 import type { FigureOptions } from '../model/figure.js';
 import { measure } from '../ui/figure/text.js';

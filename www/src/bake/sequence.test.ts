@@ -3,7 +3,7 @@
 import { textContent } from 'domutils';
 import { expect, test } from 'vitest';
 import { STALE_APPEND, traceOf } from '../../testing/go-traces.js';
-import { recordLabRun } from '../go-lab/record.js';
+import { recordLabRun } from '../course/go-test/record.js';
 import { record } from '../markdown/recorder.js';
 import { MAX_ROWS } from '../panels/sequence/sequence.js';
 import { recordFigure } from '../record-figure.js';

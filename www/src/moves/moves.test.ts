@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
 import { testSample } from '../../testing/sample.js';
+import { Random } from '../course/exercises/random.js';
 import type { Cluster } from '../engine.js';
-import { Random } from '../exercises/random.js';
 import { en } from '../i18n/en/index.js';
 import { withNames } from '../i18n/named.js';
 import { zh } from '../i18n/zh/index.js';

@@ -1,8 +1,8 @@
 // In random runs, the cards and notes call exactly those entries committed that the engine's events have committed.
 
 import { expect, onTestFinished, test } from 'vitest';
+import { Random } from '../course/exercises/random.js';
 import { Cluster, RaftError } from '../engine.js';
-import { Random } from '../exercises/random.js';
 import { en } from '../i18n/en/index.js';
 import { withPanelWords } from '../i18n/index.js';
 import { type Action, type LogEntryView, leaderOf, type RuleName } from '../model/index.js';

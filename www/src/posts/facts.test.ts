@@ -4,8 +4,8 @@ import { expect } from 'vitest';
 import { randomSandboxAction } from '../../testing/random-actions.js';
 import { testSample } from '../../testing/sample.js';
 import { captionsOf, stage } from '../../testing/staged-posts.js';
+import { Random } from '../course/exercises/random.js';
 import { type Action, type Cluster, RaftError, STATUS } from '../engine.js';
-import { Random } from '../exercises/random.js';
 import { leaderOf } from '../model/index.js';
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);

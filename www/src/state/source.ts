@@ -48,7 +48,7 @@ export interface Source {
   recorded?: string | undefined;
   /** Use the engine even though `recorded` is set. */
   live?: boolean | undefined;
-  /** A challenge: its id, the URL of its file, or that file's text. `shell/challenge.ts` opens it, and ignores the rest. */
+  /** A challenge: its id, the URL of its file, or that file's text. `course/challenge/views/challenge.ts` opens it, and ignores the rest. */
   challenge?: string | undefined;
   /** The moves that have been made in the challenge, as in a link. */
   moves?: string | undefined;

@@ -83,9 +83,13 @@ const SOURCES: [what: string, paths: string[], filter: Filter][] = [
       ...['www/src/catalog/', 'www/src/devtools/', 'www/src/engine/', 'www/src/node/', 'www/src/worker/'].flatMap(
         (folder) => files(folder, '.ts'),
       ),
-      ...['model/breakpoints', 'model/index', 'grader/interface', 'grader/types', 'state/breakpoints'].map(
-        (module) => `www/src/${module}.ts`,
-      ),
+      ...[
+        'model/breakpoints',
+        'model/index',
+        'course/grader/interface',
+        'course/grader/types',
+        'state/breakpoints',
+      ].map((module) => `www/src/${module}.ts`),
     ],
     startsWith('/**', '* '),
   ],

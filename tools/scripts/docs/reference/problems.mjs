@@ -5,7 +5,7 @@ import { runnerImport } from 'vite';
 import { at } from '../../build/paths.mjs';
 import { inline, table } from './table.mjs';
 
-const FOLDER = 'www/src/grader';
+const FOLDER = 'www/src/course/grader';
 /** The files in `problems/`, in the order of the stages. */
 const SUBJECTS = ['interface', 'elections', 'logs', 'commits', 'persistence', 'snapshots', 'progress'];
 
@@ -15,14 +15,14 @@ const load = async (path) =>
 
 /** @returns {Promise<string>} */
 export async function problemsReference() {
-  /** @type {typeof import('../../../../www/src/grader/problems.js')} */
+  /** @type {typeof import('../../../../www/src/course/grader/problems.js')} */
   const { CODES } = await load('problems.ts');
-  /** @type {typeof import('../../../../www/src/grader/tests.js')} */
+  /** @type {typeof import('../../../../www/src/course/grader/tests.js')} */
   const { scriptedTest, testsOf } = await load('tests.ts');
-  /** @type {typeof import('../../../../www/src/grader/source/errors.js')} */
-  const { SOURCE_CODES, SourceError } = await load('source/errors.ts');
-  /** @type {typeof import('../../../../www/src/grader/module/errors.js')} */
-  const { MODULE_CODES, moduleError } = await load('module/errors.ts');
+  /** @type {typeof import('../../../../www/src/course/grader/javascript/errors.js')} */
+  const { SOURCE_CODES, SourceError } = await load('javascript/errors.ts');
+  /** @type {typeof import('../../../../www/src/course/grader/wasm/errors.js')} */
+  const { MODULE_CODES, moduleError } = await load('wasm/errors.ts');
 
   const subjects = SUBJECTS.map(subject).join('\n\n');
   const missing = CODES.filter((code) => !subjects.includes(`\n| \`${code}\` |`));

@@ -1,6 +1,6 @@
 // The page's side of the grader. Every promise here rejects with a `RunnerError`, or not at all.
 
-import type { GradeOptions, Progress, Recording, Report, Source, Trial } from '../../../src/grader/types.js';
+import type { GradeOptions, Progress, Recording, Report, Source, Trial } from '../../../src/course/grader/types.js';
 import { RunnerError } from './error.js';
 import { askWorker } from './isolated-worker.js';
 import type { Request } from './protocol.js';

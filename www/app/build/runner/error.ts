@@ -1,4 +1,4 @@
-import type { Text } from '../../../src/grader/types.js';
+import type { Text } from '../../../src/course/grader/types.js';
 
 const WORDINGS = {
   stopped: () => ({ en: 'Stopped.', zh: '已停止。' }),

@@ -1,6 +1,6 @@
 // What the page and the worker say to each other. A worker gets one request, and its replies are JSON.
 
-import type { GradeOptions, Source, Trial } from '../../../src/grader/types.js';
+import type { GradeOptions, Source, Trial } from '../../../src/course/grader/types.js';
 
 export type Request =
   | { type: 'grade'; source: Source; options: Omit<GradeOptions, 'onProgress'> }

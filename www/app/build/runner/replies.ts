@@ -1,8 +1,8 @@
 // Checks the worker's replies, which the learner's code can forge. Each check returns a copy with only the known fields.
 
+import { checkTrial } from '../../../src/course/grader/trial.js';
+import type { Failure, Problem, Progress, Recording, Report, Text } from '../../../src/course/grader/types.js';
 import * as is from '../../../src/engine/arguments.js';
-import { checkTrial } from '../../../src/grader/trial.js';
-import type { Failure, Problem, Progress, Recording, Report, Text } from '../../../src/grader/types.js';
 
 const MAX_STEPS = 1_000_000;
 const MAX_NOTES = 200;

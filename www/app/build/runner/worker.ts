@@ -1,8 +1,8 @@
 // The grader in its worker. The learner's code runs in this realm, so the page trusts nothing that is sent from here.
 
-import { grade } from '../../../src/grader/grade.js';
-import { record } from '../../../src/grader/record.js';
-import { replayToCall } from '../../../src/grader/replay.js';
+import { grade } from '../../../src/course/grader/grade.js';
+import { record } from '../../../src/course/grader/record.js';
+import { replayToCall } from '../../../src/course/grader/replay.js';
 import { confine } from './confine.js';
 import type { Reply, Request } from './protocol.js';
 

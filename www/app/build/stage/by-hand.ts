@@ -1,6 +1,6 @@
 // Acting by hand. A run is a function of its trial, so an action is added to the trial, which is then recorded again.
 
-import type { Action, Stage, Trial } from '../../../src/grader/types.js';
+import type { Action, Stage, Trial } from '../../../src/course/grader/types.js';
 import type { Strings } from '../../../src/i18n/index.js';
 import type { Action as EngineAction, Frame, Selection } from '../../../src/model/index.js';
 import type { MenuContent, MenuItem } from '../../../src/ui/menu.js';

@@ -1,7 +1,7 @@
 // The markup of the pane. Each `data-slot` is the root of the panel of that name.
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { scriptedTest } from '../../../src/grader/tests.js';
+import { scriptedTest } from '../../../src/course/grader/tests.js';
 import { languageIn, type Strings } from '../../../src/i18n/index.js';
 import type { FrameProps } from '../../../src/shell/look.js';
 import type { PanelName } from '../../../src/shell/registry.js';

@@ -1,7 +1,7 @@
 import { batch, signal } from '@preact/signals-core';
+import { calmTrial } from '../../../src/course/grader/tests.js';
+import type { Action, Failure, Recording, Source, Stage, Trial } from '../../../src/course/grader/types.js';
 import type { Run } from '../../../src/engine/run.js';
-import { calmTrial } from '../../../src/grader/tests.js';
-import type { Action, Failure, Recording, Source, Stage, Trial } from '../../../src/grader/types.js';
 import { languageIn } from '../../../src/i18n/index.js';
 import { RecordedRun } from '../../../src/recorded/recorded-run.js';
 import type { Store } from '../../../src/state/store.js';

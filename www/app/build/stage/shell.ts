@@ -1,4 +1,4 @@
-import type { Action } from '../../../src/grader/types.js';
+import type { Action } from '../../../src/course/grader/types.js';
 import { languageIn, type Strings } from '../../../src/i18n/index.js';
 import { COMMAND_EVENT, type Command } from '../../../src/model/commands.js';
 import { leaderOf } from '../../../src/model/index.js';

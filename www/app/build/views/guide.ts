@@ -2,8 +2,8 @@
 
 import courses from 'build-briefs';
 import { html, nothing, type TemplateResult } from 'lit';
-import { testsOf } from '../../../src/grader/tests.js';
-import type { Stage, TestInfo } from '../../../src/grader/types.js';
+import { testsOf } from '../../../src/course/grader/tests.js';
+import type { Stage, TestInfo } from '../../../src/course/grader/types.js';
 import { STAGES } from '../address.js';
 import { hasPassed, type Page } from '../page.js';
 import { STRINGS, type Strings } from '../strings.js';

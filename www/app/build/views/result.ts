@@ -2,9 +2,9 @@
 
 import courses from 'build-briefs';
 import { html, nothing, type TemplateResult } from 'lit';
-import { describeAction } from '../../../src/grader/actions.js';
-import { testsOf } from '../../../src/grader/tests.js';
-import type { Failure, Problem, Report } from '../../../src/grader/types.js';
+import { describeAction } from '../../../src/course/grader/actions.js';
+import { testsOf } from '../../../src/course/grader/tests.js';
+import type { Failure, Problem, Report } from '../../../src/course/grader/types.js';
 import { learnUrl } from '../../learn-url.js';
 import { STAGES } from '../address.js';
 import { linesOf, type Page, type Result } from '../page.js';

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { randomSandboxAction } from '../../../testing/random-actions.js';
 import { testSample } from '../../../testing/sample.js';
+import { Random } from '../../course/exercises/random.js';
 import { Cluster, RaftError, ROLE, STATUS } from '../../engine.js';
-import { Random } from '../../exercises/random.js';
 import { entryIn } from '../entry-history.js';
 import { isWrite, Milestones, type MilestoneType, milestonesAround, type WriteEntry } from './index.js';
 

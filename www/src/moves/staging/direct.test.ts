@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { checkStagingFacts } from '../../../testing/staging-facts.js';
+import { Random } from '../../course/exercises/random.js';
 import { type Action, Cluster, type ClusterConfig, RaftError } from '../../engine.js';
-import { Random } from '../../exercises/random.js';
 import { en } from '../../i18n/en/index.js';
 import { type DirectedMove, type MoveOutcome, readMoveNote } from '../../model/directed-move.js';
 import { leaderOf } from '../../model/index.js';

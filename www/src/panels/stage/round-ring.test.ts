@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { testSample } from '../../../testing/sample.js';
-import { randomOf } from '../../grader/random.js';
+import { randomOf } from '../../course/grader/simulation/random.js';
 import { FOOTER, type Geometry, lane, layOut, type Point, serverPosition } from './geometry.js';
 import { layOutRoundRing } from './round-ring.js';
 import { MIN_FONT } from './spots.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { randomOf } from '../../../grader/random.js';
+import { randomOf } from '../../../course/grader/simulation/random.js';
 import { briefCommand, type Candidates, isUnfolded, lastOf, layOutColumns, rangeText, totalPx } from './layout.js';
 
 const EQUAL: Candidates = {

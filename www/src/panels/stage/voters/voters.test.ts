@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { testSample } from '../../../../testing/sample.js';
+import { Random } from '../../../course/exercises/random.js';
 import type { Run } from '../../../engine/run.js';
 import { Cluster } from '../../../engine.js';
-import { Random } from '../../../exercises/random.js';
 import { en } from '../../../i18n/en/index.js';
 import { withNames } from '../../../i18n/named.js';
 import { zh } from '../../../i18n/zh/index.js';

@@ -1,0 +1,53 @@
+// The progress towards the goal, at the top of the stage.
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { can } from '../../../engine/run.js';
+import type { EventView } from '../../../model/index.js';
+import { countedMoves, type Part, subjectOf } from '../../challenge/index.js';
+import type { Board } from './board.js';
+import { isPartition, serversOf } from './places.js';
+
+export function goalTrack(board: Board): TemplateResult {
+  const { session, words, text } = board;
+  const { challenge, attempt } = session;
+  const { parts, heldMs, solved } = attempt.status;
+  const moves = attempt.moves.map(({ move }) => move);
+  const segment = (part: Part, i: number) => {
+    if ('limit' in part) return nothing;
+    const held = 'hold' in part && parts[i] === 'current' ? (heldMs ?? 0) / part.ms : 0;
+    return html`<progress data-state=${parts[i] ?? 'open'} .value=${parts[i] === 'met' ? 1 : held}></progress>`;
+  };
+  const limit = (part: Part, i: number) =>
+    'limit' in part && !solved
+      ? html`<span class="limit" data-state=${parts[i] ?? 'open'}>${text(part)} <b>${countedMoves(part, moves)}/${part.limit}</b></span>`
+      : nothing;
+  return html`<div class="goal-track ${solved ? 'won' : ''}">
+    <div class="segments" aria-hidden="true">${challenge.goal.map(segment)}</div>
+    <p class="current-goal">${headline(board)}</p>
+    <p class="goal-notes">${challenge.goal.map(limit)}${session.isUntouched ? html`<span>${howToMove(board) ?? words.paused}</span>` : nothing}</p>
+  </div>`;
+}
+
+function headline({ session, t, words, text }: Board): TemplateResult {
+  const { challenge, attempt, explainedEvent } = session;
+  const { parts, deadEnd, solved } = attempt.status;
+  if (explainedEvent && session.isAtDecision) {
+    const { moment } = challenge.explanation;
+    const what = moment ? text(moment) : can(attempt.run, 'raft') ? t.happened(explainedEvent as EventView) : nothing;
+    return html`<b>${words.decidingMoment}</b> ${what}`;
+  }
+  if (parts.includes('failed')) return html`<b>${deadEnd ? words.deadEnd : words.overLimit}</b>`;
+  const part = challenge.goal[parts.indexOf('current')];
+  if (!part) return html`<b>${solved ? words.solutionEnds : words.goBack}</b>`;
+  const all = challenge.goal.filter((one) => !('limit' in one));
+  return html`<b>${words.currentPart(all.indexOf(part) + 1, all.length)}</b> ${'answer' in part ? words.answerNow : text(part)}`;
+}
+
+/** Says what can be tapped, if anything can. */
+function howToMove({ session: { playable }, words }: Board): string | undefined {
+  const placed = playable.filter((move) => serversOf(move).length > 0);
+  if (placed.length === 0) return undefined;
+  if (placed.some(isPartition)) return words.howTo.partition;
+  const kinds = placed.map((move) => subjectOf(move).kind);
+  return words.howTo[kinds.includes('message') ? 'message' : kinds.includes('link') ? 'link' : 'server'];
+}
