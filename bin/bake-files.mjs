@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { copiedNames, ENGINE, planCopy, readRecord, withoutMapComment } from './copy-files.mjs';
 
-/** @typedef {import('../www/src/bake/index.js').PagePlan} PagePlan */
+/** @typedef {import('../www/src/publish/bake/index.js').PagePlan} PagePlan */
 
 const LICENCES = 'raft-playground-licenses.txt';
 /** Only a folder with the whole engine has it. Playable figures need just `ENGINE`. */
@@ -36,7 +36,7 @@ export class BakedFiles {
    * A folder that has the engine or a whole `copy` keeps it, and gets the new version of that too, because an old one would not
    * fit the new script.
    *
-   * @param {typeof import('../www/src/bake/index.js')} baker
+   * @param {typeof import('../www/src/publish/bake/index.js')} baker
    * @param {string} dist
    * @param {string} folder The folder for figures.
    * @param {PagePlan[]} pages

@@ -10,8 +10,8 @@ import { quickBuildNotice } from './quick-build.mjs';
 import { BakeError, SiteFolder } from './site-folder.mjs';
 
 /** @import { Values } from './command.mjs' */
-/** @typedef {import('../www/src/bake/index.js').Note} Note */
-/** @typedef {import('../www/src/bake/index.js').PagePlan} PagePlan */
+/** @typedef {import('../www/src/publish/bake/index.js').Note} Note */
+/** @typedef {import('../www/src/publish/bake/index.js').PagePlan} PagePlan */
 
 export const operand = { kind: 'folder' };
 

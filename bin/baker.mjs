@@ -6,7 +6,7 @@ import { readText, UsageError } from './input.mjs';
 
 export const DIST = new URL('../dist/', import.meta.url);
 
-/** @returns {Promise<typeof import('../www/src/bake/index.js')>} */
+/** @returns {Promise<typeof import('../www/src/publish/bake/index.js')>} */
 export async function loadBaker() {
   const built = new URL('baker.js', DIST);
   if (!existsSync(built))
@@ -40,7 +40,7 @@ export function checkFile(file) {
 }
 
 /**
- * @param {import('../www/src/bake/index.js').Appearance} options
+ * @param {import('../www/src/publish/bake/index.js').Appearance} options
  * @param {string[]} themes
  */
 export function checkAppearance({ lang, theme }, themes = ['light', 'dark']) {

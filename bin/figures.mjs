@@ -12,7 +12,7 @@ export const SCENARIO_FILE =
 
 /**
  * @param {string} file `-` is the standard input.
- * @param {(text: string, recorder: typeof import('../www/src/markdown/recorder.js')) => Promise<string>} use
+ * @param {(text: string, recorder: typeof import('../www/src/publish/markdown/recorder.js')) => Promise<string>} use
  * @param {boolean} [hasButtons] Whether the result is a figure, which can have them.
  */
 export async function withText(file, use, hasButtons = true) {

@@ -23,7 +23,7 @@ export const readBytes = async (file) => (file === '-' ? buffer(process.stdin) :
 
 /** @type {(bytes: Uint8Array) => Promise<string>} */
 export async function decode(bytes) {
-  /** @type {typeof import('../www/src/markdown/recorder.js')} */
+  /** @type {typeof import('../www/src/publish/markdown/recorder.js')} */
   const { decodeText } = await import(new URL('../dist/recorder.js', import.meta.url).href);
   return decodeText(bytes);
 }

@@ -1,6 +1,6 @@
 // The script of the page that `preview` serves.
 
-/** @typedef {import('../www/src/bake/index.js').PreviewSection} PreviewSection */
+/** @typedef {import('../www/src/publish/bake/index.js').PreviewSection} PreviewSection */
 /** @typedef {HTMLElement & { moments: { text: string }[], goTo(caption: number): Promise<boolean> }} Figure */
 /**
  * Where a figure is. `number` is 0 before the first caption, and `opening` has the options that choose the first moment.

@@ -6,7 +6,7 @@ import { UsageError } from './input.mjs';
 import { checkPort, serve } from './local-server.mjs';
 
 /** @import { Values } from './command.mjs' */
-/** @typedef {import('../www/src/bake/index.js').Appearance} Appearance */
+/** @typedef {import('../www/src/publish/bake/index.js').Appearance} Appearance */
 
 export const operand = { kind: 'file' };
 

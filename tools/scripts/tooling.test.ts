@@ -150,7 +150,7 @@ test.each(['README.md', 'docs/element.md'])('%s names the browsers that the buil
 });
 
 test('a recording is outdated by every module of the recorder and by its own lesson, but not by another lesson', async () => {
-  const { modules } = await bundleTool('www/src/record-figure.ts');
+  const { modules } = await bundleTool('www/src/publish/record-figure.ts');
   const printWithChanged = (path: string) => {
     expect(modules).toHaveProperty([at(path)]);
     return recordingPrints({ ...modules, [at(path)]: { code: 'changed' } })('figure-8');

@@ -1,4 +1,4 @@
-// `raft-playground bake`, from the installed tarball. src/bake/bake.test.ts has the cases of a single page.
+// `raft-playground bake`, from the installed tarball. src/publish/bake/bake.test.ts has the cases of a single page.
 
 import { createHash } from 'node:crypto';
 import { cp, link, mkdir, readdir, readFile, stat, symlink, writeFile } from 'node:fs/promises';

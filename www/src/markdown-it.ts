@@ -1,5 +1,5 @@
-import { figureOfBlock, isRaft } from './markdown/block.js';
-import { markup } from './markdown/markup.js';
+import { figureOfBlock, isRaft } from './publish/markdown/block.js';
+import { markup } from './publish/markdown/markup.js';
 
 /** The fields of a markdown-it token that the plugin reads. */
 interface Token {

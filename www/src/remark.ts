@@ -1,4 +1,4 @@
-import { figureOfBlock, isRaft } from './markdown/block.js';
+import { figureOfBlock, isRaft } from './publish/markdown/block.js';
 
 /** The fields of an mdast node that the plugin reads. */
 interface Node {

@@ -7,8 +7,8 @@ import { leaderOf } from '../src/model/index.js';
 import type { Preset } from '../src/model/presets.js';
 import { isCandidate } from '../src/model/reach/connectivity.js';
 import { direct } from '../src/moves/staging/direct.js';
-import type { Caption } from '../src/posts/annotations.js';
-import { annotateRun } from '../src/posts/auto-captions.js';
+import type { Caption } from '../src/publish/captions/annotations.js';
+import { annotateRun } from '../src/publish/captions/auto-captions.js';
 import { Operator } from '../src/state/operator.js';
 import { openCluster } from './open-cluster.js';
 

@@ -15,7 +15,7 @@ const FOLDER = join(generated, 'recorded');
 /** Each thread compiles the engine for itself, so more would gain little. */
 const MAX_THREADS = 4;
 const COLUMNS = 'www/src/recorded/columns.ts';
-const RECORDER = 'www/src/record-figure.ts';
+const RECORDER = 'www/src/publish/record-figure.ts';
 /** What decides a recording, besides the bundled recorder. */
 const INPUTS = [
   'tools/scripts/build/recording-thread.mjs',
@@ -24,7 +24,7 @@ const INPUTS = [
   'www/src/generated/raft_workshop_bg.wasm',
 ];
 
-/** @typedef {typeof import('../../../www/src/record-figure.js')} Recorder */
+/** @typedef {typeof import('../../../www/src/publish/record-figure.js')} Recorder */
 
 /** @type {(id: string | null | undefined) => boolean} */
 export const isRecordedModule = (id) => /\/generated\/recorded\//.test(id ?? '');

@@ -5,7 +5,7 @@ import { posix } from 'node:path';
 import { parseAst } from 'vite';
 import { describe, expect, test, vi } from 'vitest';
 import type { Cluster } from '../../../www/src/engine.js';
-import { figureWarnings } from '../../../www/src/markdown/warnings.js';
+import { figureWarnings } from '../../../www/src/publish/markdown/warnings.js';
 import type { Source } from '../../../www/src/state/source.js';
 import { optionsIn } from '../../../www/src/text-form/options.js';
 import { parseJsonc } from '../../../www/src/util/json.js';

@@ -52,10 +52,10 @@ ${withButtons(new MarkdownIt().render(markdown))}</article>
 `;
 }
 
-/** @type {(language: Language, styles: string, hints: string[]) => Promise<import('../../../www/src/bake/page.js').PagePlan>} */
+/** @type {(language: Language, styles: string, hints: string[]) => Promise<import('../../../www/src/publish/bake/page/page.js').PagePlan>} */
 async function planOf(language, styles, hints) {
   const { planPage } = await figureTool();
-  /** @type {import('../../../www/src/bake/page.js').PagePlan | undefined} */
+  /** @type {import('../../../www/src/publish/bake/page/page.js').PagePlan | undefined} */
   const plan = await planPage(fiveMinutesPath(language), Buffer.from(pageOf(language, styles, SCRIPT, hints)), SITE);
   const problem = plan?.notes.find(({ kind }) => kind !== 'engine');
   if (!plan || problem)

@@ -1,19 +1,19 @@
 // The picture that the first page shows until its figure has loaded. www/app/landing/hero.css lays it out.
 
 import { FIGURE, story } from '../../../www/app/landing/story.js';
-import { escaped } from '../../../www/src/bake/html.js';
-import { LIGHT } from '../../../www/src/bake/poster/colours.js';
-import { stillOf } from '../../../www/src/bake/poster/moment.js';
-import { span } from '../../../www/src/bake/poster/poster.js';
-import { drawRing } from '../../../www/src/bake/poster/ring.js';
-import { svgOf } from '../../../www/src/bake/poster/svg.js';
-import { withTapTargets } from '../../../www/src/bake/poster/taps.js';
-import type { Scene } from '../../../www/src/bake/poster/view.js';
-import { asElement, runsIn } from '../../../www/src/bake/recording.js';
 import { figureOf } from '../../../www/src/element/attributes.js';
 import type { FigureOptions } from '../../../www/src/model/figure.js';
 import { moveLabels } from '../../../www/src/moves/labels.js';
-import { recordFigure } from '../../../www/src/record-figure.js';
+import { escaped } from '../../../www/src/publish/bake/page/html.js';
+import { asElement, runsIn } from '../../../www/src/publish/bake/recording.js';
+import { LIGHT } from '../../../www/src/publish/poster/colours.js';
+import { stillOf } from '../../../www/src/publish/poster/moment.js';
+import { span } from '../../../www/src/publish/poster/poster.js';
+import { drawRing } from '../../../www/src/publish/poster/ring/ring.js';
+import { svgOf } from '../../../www/src/publish/poster/svg.js';
+import { withTapTargets } from '../../../www/src/publish/poster/taps.js';
+import type { Scene } from '../../../www/src/publish/poster/view.js';
+import { recordFigure } from '../../../www/src/publish/record-figure.js';
 import type { Language } from '../../../www/src/util/language.js';
 
 /** The figure's stage on a phone and on a laptop. With a ring for each, the servers stay in place when the figure takes over. */

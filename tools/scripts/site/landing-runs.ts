@@ -1,14 +1,14 @@
 // The pictures and the link that the first page takes from runs of the engine.
 
-import { documentOf, momentLayout, stillAt } from '../../../www/src/bake/picture.js';
-import { type Block, moved, padded } from '../../../www/src/bake/poster/blocks.js';
-import { LIGHT } from '../../../www/src/bake/poster/colours.js';
-import { cropped } from '../../../www/src/bake/poster/crop.js';
-import { drawLogs } from '../../../www/src/bake/poster/logs.js';
-import { drawRing } from '../../../www/src/bake/poster/ring.js';
-import type { Scene } from '../../../www/src/bake/poster/view.js';
 import { Cluster } from '../../../www/src/engine.js';
-import { recordFigure } from '../../../www/src/record-figure.js';
+import { documentOf, momentLayout, stillAt } from '../../../www/src/publish/picture/picture.js';
+import { type Block, moved, padded } from '../../../www/src/publish/poster/blocks.js';
+import { LIGHT } from '../../../www/src/publish/poster/colours.js';
+import { cropped } from '../../../www/src/publish/poster/crop.js';
+import { drawLogs } from '../../../www/src/publish/poster/logs/logs.js';
+import { drawRing } from '../../../www/src/publish/poster/ring/ring.js';
+import type { Scene } from '../../../www/src/publish/poster/view.js';
+import { recordFigure } from '../../../www/src/publish/record-figure.js';
 import { scenarioJson } from '../../../www/src/state/scenarios.js';
 import type { Mark } from '../../../www/src/ui/figure/marks.js';
 import type { Language } from '../../../www/src/util/language.js';

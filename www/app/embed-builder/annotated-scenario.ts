@@ -6,7 +6,7 @@ import type { Words } from '../../src/model/index.js';
 import { titled } from '../../src/panels/author/draft.js';
 import { linkTo } from '../../src/panels/author/dry-run.js';
 import { write } from '../../src/panels/author/script-writer.js';
-import type { Annotations, Caption } from '../../src/posts/annotations.js';
+import type { Annotations, Caption } from '../../src/publish/captions/annotations.js';
 import { recordedError } from '../../src/recorded/reasons.js';
 import { openSource, type Source } from '../../src/state/source.js';
 

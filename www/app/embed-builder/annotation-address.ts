@@ -1,6 +1,6 @@
 // A run's title and captions in the address of the Embed page.
 
-import { type Annotations, byPosition } from '../../src/posts/annotations.js';
+import { type Annotations, byPosition } from '../../src/publish/captions/annotations.js';
 
 /** Reads `title=…&caption=1200ms+Text&caption=1300ms-step42+Text&generated=1.2&until=50` from the builder's address. */
 export function parseAnnotations(hash: string): Annotations {

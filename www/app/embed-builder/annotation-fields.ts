@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { byPosition, type Caption } from '../../src/posts/annotations.js';
+import { byPosition, type Caption } from '../../src/publish/captions/annotations.js';
 import { isUndo } from '../../src/ui/deletion.js';
 import { isComposing } from '../../src/util/key-event.js';
 import { CaptionEdits } from './caption-edits.js';

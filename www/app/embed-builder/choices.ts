@@ -1,8 +1,8 @@
 // What the user has chosen in the builder, and the figure that it makes.
 
 import { type Language, loadStrings } from '../../src/i18n/index.js';
-import { type Annotations, isBlank } from '../../src/posts/annotations.js';
-import type { Omission } from '../../src/posts/auto-captions.js';
+import { type Annotations, isBlank } from '../../src/publish/captions/annotations.js';
+import type { Omission } from '../../src/publish/captions/auto-captions.js';
 import { loadModule } from '../../src/state/failure.js';
 import type { Source } from '../../src/state/source.js';
 import { optionsIn } from '../../src/text-form/options.js';
@@ -144,8 +144,8 @@ export interface Captioned {
  */
 export async function withCaptions(choices: Choices, language: Language, earlierHash = ''): Promise<Captioned> {
   const [{ annotateRun }, { firstOutage }, { continues, hasActions, withEarlierEdits }, t] = await Promise.all([
-    loadModule(import('../../src/posts/auto-captions.js')),
-    loadModule(import('../../src/posts/opening.js')),
+    loadModule(import('../../src/publish/captions/auto-captions.js')),
+    loadModule(import('../../src/publish/captions/opening.js')),
     loadModule(import('./earlier-edits.js')),
     loadModule(loadStrings(language)),
   ]);

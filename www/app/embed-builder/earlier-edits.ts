@@ -3,8 +3,8 @@
 import type { Cluster } from '../../src/engine.js';
 import type { Strings } from '../../src/i18n/index.js';
 import { timeIn } from '../../src/model/story.js';
-import { type Annotations, byPosition, type Caption } from '../../src/posts/annotations.js';
-import { annotateRun } from '../../src/posts/auto-captions.js';
+import { type Annotations, byPosition, type Caption } from '../../src/publish/captions/annotations.js';
+import { annotateRun } from '../../src/publish/captions/auto-captions.js';
 import { actionsOf, readSavedRun } from '../../src/state/author-marks.js';
 import { numbered, withOpeningInRange } from './caption-edits.js';
 import { NO_REST, viewsOf, withView } from './options.js';

@@ -4,7 +4,7 @@ import { html, nothing, render } from 'lit';
 import '../../src/raft-playground.js';
 import type { Language } from '../../src/i18n/index.js';
 import type { Scenario } from '../../src/model/index.js';
-import type { Omission } from '../../src/posts/auto-captions.js';
+import type { Omission } from '../../src/publish/captions/auto-captions.js';
 import { scenarioJson } from '../../src/state/scenarios.js';
 import { randomId } from '../../src/util/random-id.js';
 import { startSiteBar } from '../bar.js';

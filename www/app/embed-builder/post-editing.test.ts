@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Cluster } from '../../src/engine.js';
 import { momentAt } from '../../src/model/story.js';
-import { withPlaced } from '../../src/posts/annotations.js';
+import { withPlaced } from '../../src/publish/captions/annotations.js';
 import type { Source } from '../../src/state/source.js';
 import { buildStory, captionMoments, pacedRun } from '../../src/state/story/story.js';
 import { markOutdatedSteps } from '../../src/state/story/story-pictures.js';

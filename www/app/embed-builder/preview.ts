@@ -3,7 +3,7 @@
 import type { Language } from '../../src/i18n/index.js';
 import type { Scenario } from '../../src/model/index.js';
 import { checkPlayable } from '../../src/moves/check.js';
-import type { Caption } from '../../src/posts/annotations.js';
+import type { Caption } from '../../src/publish/captions/annotations.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { linesOf } from '../../src/state/source.js';
 import { momentsOfLines, withoutOption } from '../../src/text-form/editing.js';

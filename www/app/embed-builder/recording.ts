@@ -1,6 +1,6 @@
 // The recording that the builder's code gives a figure.
 
-import { recordFigure, toDataUrl } from '../../src/record-figure.js';
+import { recordFigure, toDataUrl } from '../../src/publish/record-figure.js';
 import type { Figure } from '../embed/figure.js';
 
 /** A longer `data:` URL saves little of the engine's download, and every reader of the page pays for it. */

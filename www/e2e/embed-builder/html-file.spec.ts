@@ -10,7 +10,7 @@ import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { dist } from '../../../tools/scripts/build/paths.mjs';
 import { linkChunks } from '../../app/embed-builder/html-file/chunks.js';
-import type { PartList } from '../../src/bake/package-files.js';
+import type { PartList } from '../../src/publish/bake/package-files.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { escapeAttribute } from '../../src/state/embedding.js';
 import { faults } from '../support/axe.js';

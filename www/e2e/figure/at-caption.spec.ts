@@ -1,7 +1,7 @@
 // What a figure shows while it rests at a caption.
 
 import { expect, test } from 'vitest';
-import { recordFigure, toDataUrl } from '../../src/record-figure.js';
+import { recordFigure, toDataUrl } from '../../src/publish/record-figure.js';
 import { drawn } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 

@@ -2,8 +2,8 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { bakeStandalone } from '../../src/bake/standalone.js';
-import { record } from '../../src/markdown/recorder.js';
+import { bakeStandalone } from '../../src/publish/bake/standalone.js';
+import { record } from '../../src/publish/markdown/recorder.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { faultsIn } from '../support/axe.js';
 import { useSite, type VisitOptions } from '../support/harness.js';

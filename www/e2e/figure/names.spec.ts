@@ -160,7 +160,7 @@ test('the text form names servers, also from S0, and a new text brings its own n
   expect(problems).toEqual([]);
 });
 
-// src/bake/crossed-features.test.ts crosses these features in pictures, which have neither moves nor every view.
+// src/publish/bake/crossed-features.test.ts crosses these features in pictures, which have neither moves nor every view.
 test.each([
   ['Rack ', 'en'],
   ['机房', 'zh'],

@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { Cluster } from '../../src/engine.js';
-import { recordFigure, toDataUrl } from '../../src/record-figure.js';
+import { recordFigure, toDataUrl } from '../../src/publish/record-figure.js';
 import { faultsIn } from '../support/axe.js';
 import { useSite } from '../support/harness.js';
 

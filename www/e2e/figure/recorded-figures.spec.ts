@@ -7,7 +7,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { dist } from '../../../tools/scripts/build/paths.mjs';
 import { filesOf } from '../../../tools/scripts/checks/first-load.mjs';
-import { recordFigure, toDataUrl } from '../../src/record-figure.js';
+import { recordFigure, toDataUrl } from '../../src/publish/record-figure.js';
 import { drawn } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 

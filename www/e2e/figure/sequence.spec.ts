@@ -1,7 +1,7 @@
 // The view `sequence` in a playing figure.
 
 import { expect, test } from 'vitest';
-import { recordFigure, toDataUrl } from '../../src/record-figure.js';
+import { recordFigure, toDataUrl } from '../../src/publish/record-figure.js';
 import { useSite } from '../support/harness.js';
 
 type Figure = HTMLElementTagNameMap['raft-playground'];

@@ -1,11 +1,11 @@
-// The page draws membership as `picture` does. src/bake/membership.test.ts has the words of each scene.
+// The page draws membership as `picture` does. src/publish/bake/membership.test.ts has the words of each scene.
 
 import { textContent } from 'domutils';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { all, parseHtml } from '../../src/bake/html.js';
-import { pictureOf } from '../../src/bake/picture.js';
-import { record } from '../../src/markdown/recorder.js';
+import { all, parseHtml } from '../../src/publish/bake/page/html.js';
+import { record } from '../../src/publish/markdown/recorder.js';
+import { pictureOf } from '../../src/publish/picture/picture.js';
 import { JOINT_CANDIDATE, MEMBERSHIP_SCENES, textOf } from '../../testing/membership-scenes.js';
 import { useSite } from '../support/harness.js';
 

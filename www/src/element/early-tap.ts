@@ -2,7 +2,7 @@ import type { Store } from '../state/store.js';
 
 /**
  * Remembers the last tap on a server in the poster, until the figure has loaded and can make that move. The tap targets
- * come from bake/poster/taps.ts.
+ * come from publish/poster/taps.ts.
  */
 export class EarlyTap {
   readonly #element: HTMLElement;

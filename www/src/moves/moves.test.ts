@@ -9,7 +9,7 @@ import { zh } from '../i18n/zh/index.js';
 import { displayOf } from '../model/display.js';
 import { leaderOf } from '../model/index.js';
 import { describeCluster, narrate, type UserMove } from '../narration/moves/narrate.js';
-import { recordFigure } from '../record-figure.js';
+import { recordFigure } from '../publish/record-figure.js';
 import { RecordedRun } from '../recorded/recorded-run.js';
 import type { Source } from '../state/source.js';
 import { type BuiltInRequest, type ButtonMove, moveOn, whyUnavailable } from './offer.js';

@@ -2,7 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
-import { compile, record, warningsIn } from '../markdown/recorder.js';
+import { compile, record, warningsIn } from '../publish/markdown/recorder.js';
 import { buttonsIn } from './button-line.js';
 import { optionsIn } from './options.js';
 import { parse } from './parse.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { figureWarnings } from '../markdown/warnings.js';
+import { figureWarnings } from '../publish/markdown/warnings.js';
 import { parse } from './parse.js';
 
 const warningsOf = (line: string) => figureWarnings({ source: `elect S1\n${line}` }, { runs: false });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
 import { failureOf } from '../engine/error.js';
 import { chineseError } from '../i18n/zh/errors.js';
-import { record } from '../markdown/recorder.js';
+import { record } from '../publish/markdown/recorder.js';
 import { parse } from './parse.js';
 
 const read = (text: string) => parse(text.replaceAll(' / ', '\n'));

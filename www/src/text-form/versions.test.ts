@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '../engine.js';
-import { compile } from '../markdown/recorder.js';
+import { compile } from '../publish/markdown/recorder.js';
 import { LATEST_VERSION } from './versions.js';
 
 test('a text or JSON in place has version 3 unless it names another', async () => {

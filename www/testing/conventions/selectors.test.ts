@@ -46,7 +46,7 @@ test("the element's styles use :has() only on the listed parts", () => {
   const files = readdirSync(at('www/src'), { recursive: true, encoding: 'utf8' });
   // A baked poster never changes.
   const sheets = files.filter(
-    (file) => file.endsWith('.css') && !at('www/src', file).startsWith(at('www/src/bake/poster')),
+    (file) => file.endsWith('.css') && !at('www/src', file).startsWith(at('www/src/publish/poster')),
   );
   const unlisted = sheets.flatMap((file) =>
     anchorsIn(readFileSync(at('www/src', file), 'utf8'))

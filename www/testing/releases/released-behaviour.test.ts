@@ -4,8 +4,8 @@
 import { describe, expect, test } from 'vitest';
 import { observe } from '../../../tools/scripts/checks/behaviour.mjs';
 import { Cluster } from '../../src/engine.js';
-import { compile } from '../../src/markdown/recorder.js';
 import { RaftNode } from '../../src/node.js';
+import { compile } from '../../src/publish/markdown/recorder.js';
 import { Workshop } from '../../src/workshop.js';
 import { RELEASES, rows } from '../examples.js';
 

@@ -4,7 +4,7 @@ import { sourceOf } from '../paths.mjs';
 
 export const BAKED_FILES = 'baked-files.json';
 
-/** The modules of www/src that a figure of ring, logs, diagram, sequence and caption imports, by the parts of www/src/bake/site.ts. */
+/** The modules of www/src that a figure of ring, logs, diagram, sequence and caption imports, by the parts of www/src/publish/bake/site.ts. */
 export const LIGHT_PARTS = {
   script: ['raft-playground'],
   figure: ['shell/recorded-figure', 'state/recorded-figure', 'state/built-in-runs'],

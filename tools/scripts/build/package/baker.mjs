@@ -9,7 +9,7 @@ import { dist, sourceOf } from '../paths.mjs';
  */
 export async function writeBaker() {
   const { build } = await import('vite');
-  const recorder = resolve(sourceOf('markdown/recorder').replace(/\.ts$/, '.js'));
+  const recorder = resolve(sourceOf('publish/markdown/recorder').replace(/\.ts$/, '.js'));
   await build({
     configFile: false,
     logLevel: 'warn',
@@ -24,7 +24,7 @@ export async function writeBaker() {
     ],
     ssr: { noExternal: true },
     build: {
-      ssr: sourceOf('bake/index'),
+      ssr: sourceOf('publish/bake/index'),
       outDir: dist,
       emptyOutDir: false,
       minify: true,

@@ -1,10 +1,10 @@
 // Packs a baked figure, and the files that `bake` would copy for it, into one HTML file.
 
-import type { PartList } from '../../../src/bake/package-files.js';
-import type { StandaloneFigure } from '../../../src/bake/standalone.js';
-import { startTag } from '../../../src/bake/tags.js';
-import type { Attributes } from '../../../src/markdown/markup.js';
-import { recordFigure } from '../../../src/record-figure.js';
+import type { PartList } from '../../../src/publish/bake/package-files.js';
+import { startTag } from '../../../src/publish/bake/page/tags.js';
+import type { StandaloneFigure } from '../../../src/publish/bake/standalone.js';
+import type { Attributes } from '../../../src/publish/markdown/markup.js';
+import { recordFigure } from '../../../src/publish/record-figure.js';
 import { escapeAttribute } from '../../../src/state/embedding.js';
 import { hashOf } from '../../../src/util/hash.js';
 import { type Language, languageIn } from '../../../src/util/language.js';
@@ -43,7 +43,7 @@ export async function packFigure(content: FileContent): Promise<Blob> {
   if (!/^(none|mini)$/.test(attributes.controls ?? 'none') || attributes.layout === 'lesson')
     throw new FigureFileError('notFigure');
   const [{ bakeStandalone, chooseFiles }, light, whole] = await Promise.all([
-    import('../../../src/bake/picture-renderer.js'),
+    import('../../../src/publish/picture/picture-renderer.js'),
     partsIn('light/'),
     partsIn(''),
   ]).catch(missing);

@@ -1,6 +1,6 @@
 // A figure's picture, as the command `picture` draws it.
 
-import { recordFigure } from '../../../src/record-figure.js';
+import { recordFigure } from '../../../src/publish/record-figure.js';
 import { loadModule } from '../../../src/state/failure.js';
 import { isTextForm } from '../../../src/state/source.js';
 import { optionsIn } from '../../../src/text-form/options.js';
@@ -27,7 +27,7 @@ export async function drawPicture(
   pageLanguage: Language,
 ): Promise<Picture> {
   const { drawPictures, describeProblem, pictureAttributes, PictureError } = await loadModule(
-    import('../../../src/bake/picture-renderer.js'),
+    import('../../../src/publish/picture/picture-renderer.js'),
   );
   const { caption, width } = choices;
   const { script } = figure;

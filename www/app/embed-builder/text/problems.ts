@@ -2,9 +2,9 @@
 
 import { failureOf } from '../../../src/engine/error.js';
 import { type Language, loadStrings } from '../../../src/i18n/index.js';
-import { checkOptions, inOptionLine } from '../../../src/markdown/options.js';
-import { warningFailure, withoutLine } from '../../../src/markdown/place.js';
-import { figureWarnings } from '../../../src/markdown/warnings.js';
+import { checkOptions, inOptionLine } from '../../../src/publish/markdown/options.js';
+import { warningFailure, withoutLine } from '../../../src/publish/markdown/place.js';
+import { figureWarnings } from '../../../src/publish/markdown/warnings.js';
 import { optionsIn } from '../../../src/text-form/options.js';
 import type { Figure } from '../../embed/figure.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compile, record } from '../../../src/markdown/recorder.js';
+import { compile, record } from '../../../src/publish/markdown/recorder.js';
 import { nameOf } from '../file-names.js';
 import { examplesIn } from './examples.js';
 import { problemsOf } from './problems.js';

@@ -7,7 +7,7 @@ import { atLessonStep } from '../../../testing/lesson-step.js';
 import { testSample } from '../../../testing/sample.js';
 import { parseHighlight, targetsOf } from '../../model/highlight.js';
 import type { Lesson } from '../../model/lesson.js';
-import { recordFigure } from '../../record-figure.js';
+import { recordFigure } from '../../publish/record-figure.js';
 import { RecordedRun } from '../../recorded/recorded-run.js';
 import { scenarioNames } from '../../state/scenarios.js';
 import { DRAWINGS } from './registry.js';

@@ -1,0 +1,77 @@
+// Decides what becomes of one block or element, and which files it needs.
+
+import { figureOf } from '../../element/attributes.js';
+import { checkAllow } from '../../model/allow.js';
+import { withLineEndAdvice } from '../../text-form/line-ends.js';
+import { optionsIn } from '../../text-form/options.js';
+import { type Language, languageIn } from '../../util/language.js';
+import type { Attributes } from '../markdown/markup.js';
+import { firstViewOf } from './first-view.js';
+import { hasDrawing, type Needs, NeedsEngine, needsOf, optionsOf } from './needs.js';
+import { type Found, isOptedOut, OPT_OUT } from './page/find.js';
+import { closest } from './page/html.js';
+import { asElement, ownRuns, record, runsIn } from './recording.js';
+import type { Addresses, Part } from './site.js';
+import { hasEntries, SIZE } from './size.js';
+
+const WITHOUT_LOGS = 'ring caption';
+
+export interface Outcome extends Needs {
+  /** Undefined if the figure is left alone. */
+  baked?: { attributes: Attributes; recording: string; poster: string };
+}
+
+/** `prose` is what the text around the figure asks of it. A figure with a mistake throws. */
+export async function bakeFigure(found: Found, prose: string[], addresses: Addresses): Promise<Outcome> {
+  const { node, script } = found;
+  const isBlock = found.block !== undefined;
+  const { recorded, baked, [SIZE]: _earlierSize, ...given } = found.attributes;
+  const language = languageIn(given.lang ?? closest(node.parent, '[lang]')?.attribs.lang ?? '');
+  const withSource = (attributes: Attributes) => ({ ...attributes, ...(script && { source: script.text }) });
+  // What an earlier run has baked is baked again, so that the pages always fit the files.
+  const hasOwnRecording = isBlock ? Boolean(recorded) : recorded !== undefined && baked === undefined;
+  try {
+    // The text of a block is checked when it is run, which gives the line.
+    if (!isBlock) checkAllow((name) => given[name]);
+    if ('challenge' in given) throw new NeedsEngine('it is a challenge');
+    if (isBlock && (isOptedOut(node) || hasOwnRecording)) throw new NeedsEngine('it stays a block');
+    if (hasOwnRecording) return await leaveRecorded(withSource(found.attributes), prose, language, addresses);
+    if (isOptedOut(node)) throw new NeedsEngine(`it has ${OPT_OUT}`);
+    if (!isBlock && !('show' in node.attribs || 'allow' in given)) throw new NeedsEngine('it has no attribute "show"');
+    // A block is run in any case, since it may have a mistake.
+    if (!isBlock && !figureOf(asElement(given))) throw new NeedsEngine('it is the whole Sandbox');
+
+    // With `start`, the author has chosen the first picture.
+    const attributes: Attributes = { ...given, ...(!('start' in given || 'rest' in given) && { rest: '' }) };
+    const quorums = prose.includes('quorums') && { highlight: 'quorums' };
+    const recording = await record({ ...withSource(attributes), ...quorums }, addresses);
+    const runs = runsIn(recording);
+    const figure = optionsOf(attributes);
+    const needs = needsOf(runs, withSource(attributes), prose, language);
+    const hasDefaultViews = isBlock && figure.allow === null && !('show' in optionsIn(script?.text ?? ''));
+    // A drawing is shown in the room of the logs.
+    if (hasDefaultViews && figure.show !== WITHOUT_LOGS && !hasDrawing(needs.parts) && !hasEntries(runs))
+      return await bakeFigure({ ...found, attributes: { ...found.attributes, show: WITHOUT_LOGS } }, prose, addresses);
+    const { size, poster } = firstViewOf(recording, withSource(attributes), needs.parts, language);
+    return { ...needs, baked: { attributes: { ...attributes, ...size }, recording, poster } };
+  } catch (error) {
+    if (error instanceof NeedsEngine) return { parts: [], engine: error.message };
+    throw withLineEndAdvice(error, script?.text ?? '');
+  }
+}
+
+async function leaveRecorded(
+  attributes: Attributes,
+  prose: string[],
+  language: Language,
+  addresses: Addresses,
+): Promise<Outcome> {
+  try {
+    optionsOf(attributes);
+    const { parts, engine } = needsOf(await ownRuns(attributes, addresses), attributes, prose, language);
+    return { parts: attributes.recorded?.trim() ? parts : [...parts, `built-in:${attributes.scenario}`], engine };
+  } catch (error) {
+    const parts: Part[] = attributes.recorded?.trim() ? [] : [`built-in:${attributes.scenario}`];
+    return { parts, engine: error instanceof NeedsEngine ? error.message : 'its recording cannot be played' };
+  }
+}

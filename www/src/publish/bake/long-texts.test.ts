@@ -1,0 +1,26 @@
+// A text that is too long is refused before its lines are read.
+
+import { expect, test } from 'vitest';
+import { compile, record } from '../markdown/recorder.js';
+import { attributesOf, blocksIn } from './page/blocks.js';
+
+const attributesIn = (text: string, file: string) => blocksIn(text, file).blocks.map((one) => attributesOf(one, {}));
+
+test.each(['crash S1\n', '\n'])('a million lines of %j are refused before the options are read', async (line) => {
+  const text = `allow nonsense\n${line.repeat(1e6)}heal`;
+  const tooLong = expect.objectContaining({ reason: 'textFormTooLong' });
+  expect(() => attributesIn(text, 'a.raft')).toThrow(tooLong);
+  await expect(record(text)).rejects.toEqual(tooLong);
+});
+
+test('each Windows line end of a long file stays one line end', () => {
+  const { blocks } = blocksIn(`a${'\r\n'.repeat(20_000)}~~~raft\r\nheal\r\n~~~`, 'a.md');
+  expect(blocks).toMatchObject([{ fence: 20_001, text: 'heal' }]);
+});
+
+test('Markdown, JSON and ignored buttons do not count', async () => {
+  const long = 'a'.repeat(30_000);
+  expect(attributesIn(`${long}\n\n~~~raft\nelect S1\n~~~`, 'a.md')).toMatchObject([{ source: 'elect S1' }]);
+  for (const text of [`{ /* ${long} */ "cluster": { "servers": 3 } }`, `servers 3\nbutton "${long}": heal`])
+    await expect(compile(text)).resolves.toMatchObject({ cluster: { servers: 3 } });
+});

@@ -1,0 +1,183 @@
+// What the view `sequence` shows in a picture and a poster.
+
+import { textContent } from 'domutils';
+import { expect, test } from 'vitest';
+import { STALE_APPEND, traceOf } from '../../../testing/go-traces.js';
+import { recordLabRun } from '../../course/go-test/record.js';
+import { MAX_ROWS } from '../../panels/sequence/sequence.js';
+import { measure } from '../../ui/figure/text.js';
+import { record } from '../markdown/recorder.js';
+import { momentLayout, type PictureOptions, pictureOf, type RecordedFigure } from '../picture/picture.js';
+import { describeProblem, drawPictures } from '../picture/picture-renderer.js';
+import { styleSheet } from '../poster/style-sheet.js';
+import { recordFigure } from '../record-figure.js';
+import { generatedFiles, type PagePlan, planPage, writePage } from './index.js';
+import { all, parseHtml } from './page/html.js';
+
+const SHOW = 'sequence caption';
+const LED = 'servers 3; start 1; elect S1; > Led';
+const ELECTION = `${LED}; crash S1; elect S2; > Elected`;
+const WRITE = `${LED}; write x = 3 as Client; > Written`;
+
+/** Semicolons separate the lines. */
+const textOf = (lines: string) => `show ${SHOW}\n${lines.replaceAll('; ', '\n')}`;
+const figureOf = (lines: string) => record(textOf(lines));
+
+/** The phrases of the text alternative, after that of the columns. */
+function rowsIn(figure: RecordedFigure, options: Partial<PictureOptions> = {}): string[] {
+  const [title] = all(parseHtml(pictureOf(figure, { language: 'en', ...options })), 'title').map(textContent);
+  return (title ?? '')
+    .replace(/^.*?(Sequence diagram|时序图)/, '')
+    .split(/\. |。 ?|\.$/)
+    .slice(1, -1);
+}
+const rows = async (lines: string, options?: Partial<PictureOptions>) => rowsIn(await figureOf(lines), options);
+const warningsOf = (figure: RecordedFigure) =>
+  drawPictures(figure, {}).warnings.map((one) => describeProblem(one, 'command'));
+
+test('an election has its arguments, its results and its notes, from the start on', async () => {
+  expect((await rows(ELECTION)).slice(0, 10)).toEqual([
+    'S1: Leader, term 1',
+    'S2, S3: Follower, term 1',
+    'Led',
+    'S1: crashes',
+    'S2: election timeout, Candidate, term 2',
+    'S2 → S1 (lost), S2 → S3: RequestVote(term=2, candidateId=S2, lastLogIndex=1, lastLogTerm=1)',
+    'S3: term 2',
+    'S3 → S2: RequestVoteReply(term=2, voteGranted=true)',
+    'S2: Leader, term 2',
+    'S2 → S1 (lost), S2 → S3: AppendEntries(term=2, leaderId=S2, prevLogIndex=1, prevLogTerm=1, entries=[T2 no-op], leaderCommit=1)',
+  ]);
+});
+
+test('a write has its client, and only the heartbeat that commits it', async () => {
+  expect((await rows(WRITE)).slice(3)).toEqual([
+    'Client → S1: put x = 3',
+    'S1 → S2, S1 → S3: AppendEntries(term=1, leaderId=S1, prevLogIndex=1, prevLogTerm=1, entries=[T1 x=3], leaderCommit=1)',
+    'S2 → S1, S3 → S1: AppendEntriesReply(term=1, success=true, matchIndex=2)',
+    'S1: commitIndex = 2',
+    'S1 → Client: OK',
+    'S1 → S2, S1 → S3: AppendEntries(term=1, leaderId=S1, prevLogIndex=2, prevLogTerm=1, entries=[], leaderCommit=2)',
+    'S2, S3: commitIndex = 2',
+  ]);
+});
+
+test.each([
+  ['idle heartbeats', 'wait 500ms', /^$/],
+  ['a heartbeat that the text waits for', 'wait for heartbeat', /^S1 → S2 \(in flight\).*entries=\[\][^|]*$/],
+  ['a dropped heartbeat', 'drop heartbeat to S2; wait 300ms', /^S1 → S2 \(lost\), S1 → S3: AppendEntries[^|]*$/],
+  ['a read', 'read x', /get x\|.*entries=\[\].*\|.*AppendEntriesReply.*\|S1 → Client A: x is not set$/],
+  ['a refused write', 'write x = 1 to S2', /^Client A → S2: put x = 1\|S2 → Client A: failed: not the leader/],
+  ['a partition', 'isolate S1; write x = 1', /^Partition: S1 \| S2 S3\|.*S1 → S2 \(lost\).*Client A: no reply/],
+  ['a cut link', 'cut S1 -> S2; heal', /^Cut links: S1 → S2\|The network is healed$/],
+  ['a restart', 'crash S2; restart S2', /^S2: crashes\|S2: restarts, Follower, term 1/],
+  ['a new server', 'add S4', /S1 → S4: AppendEntries.*\{S1 S2 S3 S4\}/],
+  [
+    'a snapshot',
+    'crash S3; write x = 1; snapshot S1; restart S3',
+    /InstallSnapshot\(.*lastIncludedIndex=2.*S3: snapshot up to index 2/,
+  ],
+  [
+    'a held message twice',
+    'write x = 1 nowait; hold AppendEntries to S3; wait 200ms; deliver AppendEntries to S3',
+    /S1 → S3 \(delayed\).*S1 → Client A: OK.*S1 → S3 \(sent earlier\): [^|]*x=1/,
+  ],
+])('it tells %s', async (_, lines, expected) => {
+  expect((await rows(`${LED}; ${lines}; > End`)).slice(3).join('|')).toMatch(expected);
+});
+
+test('both candidates of a split vote time out before a request reaches them', async () => {
+  expect((await rows('servers 4; split-vote S1 S3; > Split'))[0]).toBe('S1, S3: election timeout, Candidate, term 1');
+});
+
+test.each(['', 'start 0ms; '])('nothing of an invented history is shown (%s)', async (start) => {
+  const shown = await rows(`${start}logs 1 1 3 | 1 1 2 | 1; > Given; elect S1; > Repaired`);
+  expect(shown.join('|')).toMatch(/^[^|]*: Follower, term 3\|Given\|S1: election timeout, Candidate, term 4\|/);
+  expect(shown.join('|')).not.toMatch(/\(term=[1-3],/);
+});
+
+test('it ends at the chosen caption, at `rest`, or else at the last caption', async () => {
+  const text = 'servers 3; elect S1; > One; crash S2; > Two; restart S2; > Three; crash S3';
+  expect((await rows(text, { caption: 2 })).at(-1)).toBe('S2: crashes');
+  expect((await rows(`rest 2; ${text}`)).at(-1)).toBe('S2: crashes');
+  expect((await rows(text)).join('|')).toMatch(/One.*Two.*S2: restarts(?!.*S3: crashes)/);
+});
+
+test('it is Chinese on request, and keeps the names of RPCs', async () => {
+  expect((await rows(ELECTION, { language: 'zh' })).join('|')).toMatch(
+    /S1：宕机\|S2：选举超时.*任期 2\|.*（?丢失.*RequestVote\(term=2/,
+  );
+});
+
+test('names and values stay text', async () => {
+  const svg = pictureOf(await figureOf(`${LED}; write x = "<b>S2</b>"; > <i>`), { language: 'en' });
+  expect(all(parseHtml(svg), 'b, i')).toEqual([]);
+  expect(all(parseHtml(svg), 'text').map(textContent)).toContain('put x = <b>S2</b>');
+});
+
+test.each([360, 680])('five servers and a client fit %i px, and no texts overlap', async (width) => {
+  const figure = await figureOf('elect S1; > One; partition S1 S2; write x = 1; elect S3; write y = 2; heal; > Two');
+  for (const language of ['en', 'zh'] as const) {
+    const picture = momentLayout(figure, undefined, language)(width);
+    const boxes = picture.marks.flatMap((mark) => {
+      if (mark.kind !== 'text') return [];
+      const across = measure(mark.text, mark.size, mark.weight === '600');
+      const left = mark.x + mark.matrix[4] - across * { start: 0, middle: 0.5, end: 1 }[mark.anchor];
+      return { text: mark.text, size: mark.size, left, right: left + across, y: mark.y + mark.matrix[5] };
+    });
+    expect(picture.width).toBe(width);
+    expect(boxes.filter(({ size, left, right }) => size < 11 || left < 0 || right > width)).toEqual([]);
+    const overlapping = boxes.filter((a) =>
+      boxes.some((b) => a !== b && Math.abs(a.y - b.y) < 12 && a.left < b.right && b.left < a.right),
+    );
+    expect(overlapping).toEqual([]);
+  }
+});
+
+test('a long diagram keeps its last rows, counts the others, and warns', async () => {
+  const figure = await figureOf(`${LED}; ${Array.from({ length: 12 }, (_, i) => `write x = ${i}`).join('; ')}; > End`);
+  const shown = rowsIn(figure);
+  const [, total] = /has (\d+) rows.*"start 2"/.exec(warningsOf(figure).join()) ?? [];
+  expect(shown).toHaveLength(MAX_ROWS + 1);
+  expect(shown[0]).toBe(`… ${Number(total) - MAX_ROWS} earlier rows are left out`);
+  expect(shown).toContain('Client A → S1: put x = 11');
+  expect(warningsOf(await figureOf(WRITE))).toEqual([]);
+});
+
+test('a recording for other views has no arguments of AppendEntries, and none is invented', async () => {
+  const source = textOf(WRITE);
+  const recording = await recordFigure({ source, show: 'ring' }, { allEvents: false });
+  expect(recording).not.toContain('prevLogTerm');
+  expect(rowsIn({ attributes: { show: SHOW, start: '1' }, recording }).slice(3, 8)).toEqual([
+    'Client → S1: put x = 3',
+    'S1 → S2, S1 → S3: AppendEntries(term=1, prevLogIndex=1, len(entries)=1)',
+    'S2 → S1, S3 → S1: AppendEntriesReply(term=1, success=true)',
+    'S1: commitIndex = 2',
+    'S1 → Client: OK',
+  ]);
+});
+
+test("another implementation's fields are shown as they are", () => {
+  const about = { test: 'TestAgree', seed: 7, kind: 'entry-removed', caption: 'Removed' };
+  const recording = recordLabRun(traceOf(STALE_APPEND), about)?.replace('"rpc":{', '"rpc":{"XTerm":-1,"leaderId":0,');
+  expect(rowsIn({ attributes: { show: SHOW }, recording: recording ?? '' }).slice(-2)).toEqual([
+    'S0 → S1: AppendEntries(XTerm=-1, leaderId=0, Term=1, PrevIdx=13)',
+    'S1: deletes entries 14–200',
+  ]);
+});
+
+test('a poster has a layout for each kind of column, and only its site gets their styles', async () => {
+  const bake = async (text: string) => {
+    const page = `<!doctype html><meta charset="utf-8"><pre><code class="language-raft">${text}</code></pre>`;
+    const plan = (await planPage('a.html', Buffer.from(page), { folder: 'raft', read: () => undefined })) as PagePlan;
+    const generated = generatedFiles([plan]);
+    const html = Buffer.from(writePage(plan, { hasEngine: false, generated })).toString();
+    return { html, styles: styleSheet([{ attributes: {}, html }]) };
+  };
+  const { html, styles } = await bake(textOf(ELECTION));
+  for (const kind of ['narrow', 'wide'])
+    expect(all(parseHtml(html), `.raft-${kind} text`).map(textContent)).toContain('RequestVoteReply');
+  expect(styles).toContain('.raft-sequence');
+  const other = await bake('elect S1\n> Led');
+  expect(other.styles).not.toContain('.raft-sequence');
+});

@@ -1,0 +1,70 @@
+// Decides which part of a run gets captions, and has them written.
+
+import type { Cluster } from '../../engine.js';
+import { languageIn, type Strings } from '../../i18n/index.js';
+import type { Words } from '../../model/index.js';
+import { actionsOf, isTooLong, readSavedRun } from '../../state/author-marks.js';
+import { lessonFor } from '../../state/lessons.js';
+import { captionMoments } from '../../state/story/story.js';
+import { type Annotations, byPosition, type Caption } from './annotations.js';
+import { writeCaptions } from './caption-writer.js';
+import { recordedMoves } from './recorded-moves.js';
+
+/** A figure plays 100,000 steps of a script, and captions take some of them. */
+const MAX_STEPS = 90_000;
+/** Of a text, and of a run from the Sandbox. */
+const DEFAULT_TITLE = /^\d+ servers?$/;
+
+/** What has no captions. `display`: the figure lacks the run's names and highlights. */
+export type Omission = 'traffic' | 'laterMoves' | 'everything' | 'display';
+
+/** The title and the captions with which the user starts: those of the run's script, and generated ones. Moves the run. */
+export function annotateRun(run: Cluster, t: Strings): { annotations: Annotations; omitted: Omission[] } {
+  const inLanguage = (words: Words): string => words[languageIn(t.tag)] ?? words.en;
+  const { script = [], title } = run.experiment;
+  const written = script.flatMap(({ caption }) => (caption ? inLanguage(caption) : []));
+  const isComplete = written.length > 0;
+  const shown = run.frame().header.step;
+  const moments = isComplete ? captionMoments(run) : [];
+  // Open links to whichever step a figure showed. That must not cut off the rest of the figure.
+  const isWhole = isComplete && actionsOf(readSavedRun(run)).length === 0;
+  const until = isWhole ? Math.max(shown, run.frame().header.step) : shown;
+  if (isComplete) run.seek(until);
+  const { captions, omitted } = captionRun(run, t);
+  if (omitted.includes('everything')) return { annotations: { title: '', captions, until }, omitted };
+  const own = moments
+    .filter(({ step }) => step <= until)
+    .map(({ step, timeMs, number, text }) => ({ step, timeMs, replaces: number, text: inLanguage(text) }));
+  const annotations = {
+    title: script.length === 0 || lessonFor(run) || DEFAULT_TITLE.test(title.en) ? '' : inLanguage(title),
+    captions: [...own, ...captions.map((one) => ({ ...one, isGenerated: true }))].sort(byPosition),
+    unplaced: written.slice(own.length),
+    until,
+    isComplete,
+  };
+  return { annotations, omitted };
+}
+
+/** Captions the current branch up to the current step. Moves the run. */
+function captionRun(run: Cluster, t: Strings): { captions: Caption[]; omitted: Omission[] } {
+  const end = run.frame().header.step;
+  if (end === 0) return { captions: [], omitted: [] };
+  if (end > MAX_STEPS || isTooLong(run)) return { captions: [], omitted: ['everything'] };
+
+  // A scenario's own captions hold until the user first acts.
+  const firstAction = Math.min(actionsOf(readSavedRun(run))[0]?.step ?? end, end);
+  const fromLesson = (lessonFor(run)?.story.moments ?? [])
+    .filter(({ step }) => step <= firstAction)
+    .map(({ step, timeMs, text }) => ({ step, timeMs, text: text[languageIn(t.tag)] ?? text.en }));
+  const hasOwn =
+    fromLesson.length > 0 || run.experiment.script.slice(0, run.scriptPosition()).some(({ caption }) => caption);
+  const { moves: all, hasTraffic } = recordedMoves(run);
+  const moves = all.filter(({ step }) => !hasOwn || step >= firstAction);
+
+  const omitted: Omission[] = hasTraffic ? ['traffic'] : [];
+  if (hasOwn && moves.length === 0) return { captions: fromLesson, omitted };
+  const span = { start: moves[0]?.step ?? 0, end, moves, hasTraffic };
+  const { captions, isCutShort } = writeCaptions(run, t, span, { isContinued: hasOwn });
+  if (isCutShort) omitted.push('laterMoves');
+  return { captions: [...fromLesson, ...captions], omitted };
+}

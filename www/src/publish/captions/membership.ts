@@ -1,0 +1,151 @@
+// Tells a change of membership by its stages: the learners, the joint configuration and the result.
+
+import {
+  type Configuration,
+  configurationBefore,
+  isJoint,
+  isMember,
+  parseConfiguration,
+  type StoredConfiguration,
+} from '../../model/configurations.js';
+import { entryIn } from '../../model/entry-history.js';
+import { isRuleOn } from '../../model/majority.js';
+import { logHas } from '../../model/milestones/index.js';
+import { stateAt } from '../../model/step-events.js';
+import type { Situation } from '../../narration/moves/situation.js';
+import { type Draft, type EventOf, groupAdjacent, lastOf, only } from './draft.js';
+import { type PostMove, withRefusal } from './recorded-moves.js';
+
+/** A request that the leader has accepted. */
+interface Change {
+  move: PostMove;
+  leader: number;
+  before: Configuration;
+  entry: StoredConfiguration;
+}
+
+export function tellMembership(draft: Draft): void {
+  const changes: Change[] = [];
+  for (const move of draft.span.moves.filter(({ actions }) => actions[0]?.type === 'changeMembership')) {
+    const event = draft.events('configurationChanged').find(({ step }) => step === move.step + 1);
+    const entry = event && entryOf(draft, event);
+    const leader = event?.server ?? 0;
+    const before = entry && configurationBefore(stateAt(draft.run, move.step + 1), leader, entry.index);
+    if (entry && before) changes.push({ move, leader, entry, before });
+    else tellRequest(draft, move);
+  }
+  const joinsAtOnce = (change: Change): boolean => newLearners(change).length > 0 && isPrompt(draft, change);
+  const joinsNext = (group: Change[], next: Change): boolean => {
+    const step = (group.at(-1)?.move.step ?? 0) + 1;
+    const isNext = draft.beforeNextMove(step) === next.move.step;
+    const isQuiet = !draft.steps().some((one) => step <= one && one <= next.move.step);
+    return isNext && isQuiet && [...group, next].every(joinsAtOnce);
+  };
+  for (const group of groupAdjacent(changes, joinsNext)) {
+    const learners = lastOf(group).entry.learners.filter((id) => group.some((one) => newLearners(one).includes(id)));
+    if (!joinsAtOnce(group[0])) tellChange(draft, group[0]);
+    else {
+      const now = draft.at(lastOf(group).move.step + 1);
+      draft.add('move', draft.words.joinAsLearners(now.names(learners), learners.length));
+    }
+  }
+}
+
+const newLearners = ({ before, entry }: Change): number[] =>
+  isJoint(entry) ? [] : entry.learners.filter((id) => !isMember(before, id));
+
+function entryOf(
+  { run }: Draft,
+  { step, server, data }: EventOf<'configurationChanged'>,
+): StoredConfiguration | undefined {
+  const entry = entryIn(stateAt(run, step), server ?? 0, data.index);
+  return entry?.kind === 'configuration' ? parseConfiguration(entry) : undefined;
+}
+
+function tellRequest(draft: Draft, move: PostMove): void {
+  draft.at(move.step + 1);
+  const narration = draft.narrate(withRefusal(draft.run, move));
+  draft.add('move', narration?.move, ...only(narration?.sentences, ['answer']));
+}
+
+/** A request adds nothing to a prompt result, unless the new voters confirm a client's request before that. */
+function tellChange(draft: Draft, change: Change): void {
+  const { words } = draft;
+  const { move, entry, before } = change;
+  const step = move.step + 1;
+  const committedAt = commitStepOf(draft, change);
+  const now = draft.at(step);
+  const tally = now.network.tally([], { ...entry, votersOutgoing: [] });
+  const quorum = before.voters.length !== entry.voters.length && words.quorumNow(tally);
+  const names = (ids: readonly number[]): string[] => ids.map((id) => now.name(id));
+  if (isJoint(entry)) draft.add('move', words.jointBegins(names(entry.votersOutgoing), names(entry.voters)));
+  const answer = draft.milestones('answered').find((one) => one.step >= step && one.answer === 'confirmed');
+  const isUsedEarly =
+    quorum && !isJoint(entry) && answer?.server === change.leader && answer.step < (committedAt ?? draft.span.end + 1);
+  if (isUsedEarly || !(isJoint(entry) || isPrompt(draft, change))) tellRequest(draft, move);
+  if (isUsedEarly) draft.add('move', words.countsAtOnce, quorum);
+  if (committedAt === undefined) tellLoss(draft, change);
+  else draft.add('membership', describeResult(draft, draft.at(committedAt), change), !isUsedEarly && quorum);
+}
+
+/** Whether a change is committed before the next move and the next leader. */
+function isPrompt(draft: Draft, change: Change): boolean {
+  const [from, to] = [change.move.step + 1, commitStepOf(draft, change) ?? Number.POSITIVE_INFINITY];
+  return to <= draft.beforeNextMove(from) && !draft.milestones('elected').some(({ step }) => from < step && step <= to);
+}
+
+/** A change is lost once another entry is committed at its index, or its last copy is overwritten. */
+function tellLoss(draft: Draft, { move, leader, entry, before }: Change): void {
+  const { run, words } = draft;
+  if (commitOf(draft, entry)) return;
+  const [other] = commitsAt(draft, entry.index);
+  const ids = run.frame().servers.map(({ id }) => id);
+  const isGone = (step: number): boolean => ids.every((id) => logHas(stateAt(run, step), id, entry) === false);
+  const loss = other ?? draft.events('entriesTruncated').find(({ step }) => step > move.step && isGone(step));
+  if (!loss) return;
+  const now = draft.at(Math.max(loss.step, move.step + 1));
+  const kept = now.network.voters.filter(({ id }) => before.voters.includes(id) && !entry.voters.includes(id));
+  draft.add('membership', other && words.commitsOther(entry.index), words.changeLost(now.name(leader)));
+  draft.add('membership', kept.length > 0 && words.stillVote(now.names(kept), kept.length));
+}
+
+const commitsAt = (draft: Draft, index: number): EventOf<'commitAdvanced'>[] =>
+  draft.events('commitAdvanced').filter(({ data }) => data.from < index && index <= data.to);
+
+/** The first server to commit an entry may compact it in the same step. */
+const commitOf = (draft: Draft, entry: StoredConfiguration): EventOf<'commitAdvanced'> | undefined =>
+  commitsAt(draft, entry.index).find(
+    ({ step, server }, i) => logHas(stateAt(draft.run, step), server ?? 0, entry) ?? i === 0,
+  );
+
+/** The step at which the change is committed. For a joint change, that is the entry that ends it. */
+function commitStepOf(draft: Draft, { move, entry }: Change): number | undefined {
+  const ends = draft
+    .events('configurationChanged')
+    .filter(({ step, data }) => isJoint(entry) && step > move.step && data.index > entry.index && !data.joint);
+  const [end] = ends;
+  const last = isJoint(entry) ? end && entryOf(draft, end) : entry;
+  if (!last || `${last.voters}` !== `${entry.voters}`) return undefined;
+  return commitOf(draft, entry) && commitOf(draft, last)?.step;
+}
+
+function describeResult(draft: Draft, now: Situation, change: Change): string {
+  const { words } = draft;
+  const { before, entry } = change;
+  const learners = newLearners(change);
+  if (learners.length > 0) return words.joinAsLearners(now.names(learners), learners.length);
+  const after = { ...entry, votersOutgoing: [] };
+  const named = (ids: readonly number[]) => (ids.length > 0 ? { names: now.names(ids), count: ids.length } : undefined);
+  const added = after.voters.filter((id) => !before.voters.includes(id));
+  const removed = [...before.voters, ...before.learners].filter((id) => !isMember(after, id));
+  const demoted = before.voters.filter((id) => after.learners.includes(id));
+  const hasCaughtUp =
+    !isJoint(entry) && added.every((id) => before.learners.includes(id)) && isRuleOn(draft.run, 'catchUpBeforeVote');
+  return words.changed({
+    added: named(added),
+    removed: named(removed),
+    demoted: named(demoted),
+    hasCaughtUp,
+    wasJoint: isJoint(entry),
+  });
+}

@@ -1,0 +1,54 @@
+// A recording has only single actions. This groups them into the moves that the user or the script made.
+
+import type { Action, Cluster } from '../../engine.js';
+import type { RecordedMove } from '../../model/directed-move.js';
+import { eventsOfStep } from '../../model/step-events.js';
+import { directedMoves } from '../../moves/staging/recorded.js';
+import type { UserMove } from '../../narration/moves/narrate.js';
+import { TRAFFIC_CLIENT } from '../../state/operator.js';
+
+/** A directed move stands for all the actions between its notes. */
+export type PostMove = UserMove & { directed?: RecordedMove };
+
+export const lastStepOf = ({ step, actions, directed }: PostMove): number => directed?.end ?? step + actions.length;
+
+/** The moves up to the current step, without notes and Auto traffic. */
+export function recordedMoves(run: Cluster): { moves: PostMove[]; hasTraffic: boolean } {
+  const directed = directedMoves(run).filter(({ end }) => end <= run.frame().header.step);
+  const all = run
+    .lastEvents({ kinds: ['acted'], limit: run.frame().header.events })
+    .flatMap(({ kind, data, step }) =>
+      kind === 'acted' && data.type !== 'note' ? { step: step - 1, action: data } : [],
+    )
+    .reverse();
+  const own = all.filter(({ action }) => !('client' in action && action.client === TRAFFIC_CLIENT));
+  const moves: PostMove[] = [];
+  for (const { step, action } of own) {
+    if (directed.some(({ begin, end }) => begin <= step && step < end)) continue;
+    const last = moves.at(-1);
+    if (last && last.step + last.actions.length === step && isPartOf(last, action))
+      last.actions = [...last.actions, action];
+    // Add server repeats a request until the leader accepts it.
+    else if (last && isSameChange(last, action) && withRefusal(run, last).refused) last.step = step;
+    else moves.push({ step, actions: [action] });
+  }
+  moves.push(...directed.map((one) => ({ step: one.begin - 1, actions: [], directed: one })));
+  return { moves: moves.sort((a, b) => a.step - b.step), hasTraffic: own.length < all.length };
+}
+
+/** Adds the reason for which the engine refused a move, if it did. */
+export function withRefusal(run: Cluster, move: UserMove): UserMove {
+  const refusal = eventsOfStep(run, move.step + 1).find((event) => event.kind === 'refused');
+  return refusal ? { ...move, refused: refusal.data.reason.type } : move;
+}
+
+const isSameChange = ({ actions }: UserMove, action: Action): boolean =>
+  action.type === 'changeMembership' && JSON.stringify(actions) === JSON.stringify([action]);
+
+/** One press takes a snapshot on every server, or sends a request for one key to each of two leaders. */
+function isPartOf({ actions: [first, second] }: UserMove, action: Action): boolean {
+  if (first?.type !== action.type || !('server' in first && 'server' in action) || first.server === action.server)
+    return false;
+  if (action.type !== 'clientWrite' && action.type !== 'clientRead') return action.type === 'snapshot';
+  return !second && 'key' in first && first.key === action.key;
+}

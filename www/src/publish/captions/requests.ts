@@ -1,0 +1,153 @@
+// Tells the user's requests: who gets them, why they wait, and their answers.
+
+import { ROLE, STATUS } from '../../engine/frame.js';
+import { type Call, isWrite } from '../../model/milestones/index.js';
+import { isUp } from '../../model/reach/connectivity.js';
+import { requestsOf } from '../../narration/moves/requests.js';
+import type { Situation } from '../../narration/moves/situation.js';
+import { copiesOf, describeOutlook, isOverwritten } from '../../narration/moves/writes.js';
+import { type Draft, lastOf, only } from './draft.js';
+import type { ToldWrites } from './logs.js';
+import type { Requests, Target, WaitCause } from './post-strings.js';
+import { lastStepOf } from './recorded-moves.js';
+import { isRequest, type PostRequest, PROMPT_MS, requestSeries, type Series } from './request-series.js';
+
+/** These causes last until the user or an election ends them. */
+const LASTING: readonly WaitCause['type'][] = ['noQuorum', 'paused', 'down'];
+
+export function tellRequests(draft: Draft, told: ToldWrites): void {
+  const all = requestSeries(draft);
+  const routine = all.filter(([one]) => one.isPrompt && isWrite(one.call) && one.answer?.answer === 'confirmed');
+  for (const series of all) {
+    const isRepeated = series.length > 1 || (routine.length > 1 && routine.includes(series));
+    const isWaitTold = tellCall(draft, series, { isRepeated }) || tellWait(draft, series);
+    const [first, ...others] = series.filter(({ answer, call }) => answer && !told.failed.has(call));
+    if (first) tellAnswer(draft, [first, ...others], { isWaitTold });
+  }
+  // A write may be decided long after its client has stopped waiting, or be overwritten by a snapshot.
+  const hasGivenUp = ({ call, step }: { call: Call; step: number }): boolean =>
+    draft.milestones('answered').some((one) => one.call === call && one.answer === 'unanswered' && one.step < step);
+  const overwritten = draft.milestones('overwritten').filter(({ call }) => !told.overwritten.has(call));
+  for (const { step } of [...draft.milestones('committed'), ...overwritten].filter(hasGivenUp)) {
+    draft.at(step);
+    draft.add('request', ...draft.describe(['request'], step - 1));
+  }
+}
+
+/** The sentences about the requests that still have no answer at the current step. */
+export function describeWaiting(draft: Draft, all: readonly Series[]): string[] {
+  const { step } = draft.run.frame().header;
+  return all.flatMap((series) => {
+    const last = lastOf(series);
+    // A request that is made at this step has only just been sent.
+    if (last.answer || lastStepOf(last.move) === step) return [];
+    const now = draft.now(last.alone);
+    if (requestsOf(now, last.alone).some(({ call }) => isOverwritten(now, call))) return [];
+    return draft.words.waits(nameRequests(now, series), sharedCause(draft, series), { isStill: true });
+  });
+}
+
+function nameRequests(now: Situation, requests: readonly [{ call: Call }, ...{ call: Call }[]]): Requests {
+  const [{ call }] = requests;
+  if (call.kind === 'get') return { kind: 'read', key: call.key, count: requests.length };
+  if (call.kind !== 'put') return { kind: 'other', command: now.words.command(call), count: 1 };
+  return { kind: 'write', entries: requests.map((one) => now.entries([one.call])), count: requests.length };
+}
+
+/** Returns whether it has said why the requests wait. Repeated requests that are answered promptly need only the caption of their answers. */
+function tellCall(draft: Draft, series: Series, { isRepeated }: { isRepeated: boolean }): boolean {
+  const last = lastOf(series);
+  const step = lastStepOf(last.move);
+  const now = draft.at(step, last.alone);
+  const target = targetOf(now, last);
+  const isAnswered = last.answer !== undefined && last.answer.step <= step;
+  const isAnswerNext = series.every(({ answer }) => answer && answer.step <= draft.beforeNextMove(step));
+  if (!target && (isAnswered || (isRepeated && last.isPrompt && isAnswerNext))) return false;
+  draft.add('move', draft.words.asks(nameRequests(now, series), target));
+  const cause = !last.isPrompt && !isAnswered && sharedCause(draft, series);
+  if (!cause || !LASTING.includes(cause.type)) return false;
+  // It must follow its own request, also if one press makes two.
+  draft.add('move', draft.words.mustWait(nameRequests(now, series), cause));
+  return true;
+}
+
+/** With two leaders, it matters which one gets a request. */
+function targetOf(now: Situation, { alone }: PostRequest): Target | undefined {
+  const { leaders } = now.network;
+  const server = requestsOf(now, alone)[0]?.server;
+  if (leaders.length < 2 || !server || !leaders.includes(server)) return undefined;
+  const hasRivalInTerm = leaders.some((one) => one !== server && one.term === server.term);
+  return { server: now.name(server), age: hasRivalInTerm ? undefined : server === leaders[0] ? 'new' : 'old' };
+}
+
+/** Says why an answer is slow, or how far the request has come when the next move interrupts it. Returns whether it did. */
+function tellWait(draft: Draft, series: Series): boolean {
+  const { run, span } = draft;
+  const last = lastOf(series);
+  const start = lastStepOf(last.move);
+  const next = span.moves.find((move) => move.step >= start && !isRequest(move));
+  const until = next?.step ?? span.end;
+  const answered = last.answer?.step ?? Number.POSITIVE_INFINITY;
+  if (last.isPrompt || (!next && answered > until)) return false;
+  const sentMs = draft.timeAt(start);
+  // Just before an answer, the cause of the delay is already gone.
+  const probe = answered > until ? until : Math.min(answered - 1, run.stepAt((sentMs + draft.timeAt(answered)) / 2));
+  if (probe <= start) return false;
+  const readCause = (): WaitCause | undefined => sharedCause(draft, series);
+  draft.seekFirstLike(start + 1, probe, readCause);
+  const cause = readCause();
+  const isJustSent =
+    cause?.type === 'tooFewCopies' && cause.tally.have <= 1 && draft.timeAt(probe) - sentMs <= PROMPT_MS;
+  if (!cause || isJustSent) return false;
+  draft.add('request', draft.words.waits(nameRequests(draft.now(), series), cause, { isStill: false }));
+  return true;
+}
+
+/** The cause for which both the first and the last request wait, and so those between them. */
+function sharedCause(draft: Draft, series: Series): WaitCause | undefined {
+  const [first, last] = [series[0], lastOf(series)].map((one) => waitCause(draft.now(one.alone), one));
+  return JSON.stringify(first) === JSON.stringify(last) ? last : undefined;
+}
+
+/** `undefined` if the state does not show why. `now` must be about the request's move. */
+function waitCause(now: Situation, { alone }: PostRequest): WaitCause | undefined {
+  const { network, run } = now;
+  const [request] = requestsOf(now, alone);
+  if (!request) return undefined;
+  const entry = now.milestones.of('appended').findLast(({ call }) => call === request.call);
+  const asked = entry ? now.server(entry.server) : request.server;
+  if (!asked) return network.leaders.length === 0 ? { type: 'noLeader' } : undefined;
+  const server = now.name(asked);
+  if (!isUp(asked)) return { type: asked.status === STATUS.paused ? 'paused' : 'down', server };
+  if (entry && entry.index <= asked.commitIndex)
+    return asked.lastApplied < entry.index ? { type: 'notApplied', server } : undefined;
+  if (asked.role !== ROLE.leader) return entry && { type: 'deposed', server };
+  if (!network.hasQuorum(asked)) return { type: 'noQuorum', server, tally: network.reachOf(asked) };
+  const { commitBlock, readBlock } = run.inspect(asked.id);
+  if (!isWrite(request.call)) return readBlock?.type === 'noQuorum' ? { type: 'unconfirmed', server } : undefined;
+  if (!entry) return undefined;
+  const tally = network.tally(copiesOf(now, request.call), network.configurationOf(asked));
+  if (tally.have < tally.need) return { type: 'tooFewCopies', tally };
+  return commitBlock?.type === 'noQuorum' ? { type: 'tooFewReplies', server } : undefined;
+}
+
+function tellAnswer(draft: Draft, series: Series, { isWaitTold }: { isWaitTold: boolean }): void {
+  const { words } = draft;
+  const last = lastOf(series);
+  const step = Math.max(lastStepOf(last.move), ...series.map(({ answer }) => answer?.step ?? 0));
+  const now = draft.at(step, series[0].alone);
+  const { answer = 'unanswered', value = null } = last.answer ?? {};
+  // `now` reads its own milestones, so it has other objects for the same calls.
+  const calls = series.flatMap(({ alone }) => requestsOf(now, alone).map(({ call }) => call));
+  draft.add('request', words.answered(nameRequests(now, series), answer, value));
+  if (answer === 'confirmed' && series.length > 1 && isWrite(last.call)) {
+    const holders = calls
+      .map((call) => copiesOf(now, call))
+      .reduce((all, some) => all.filter((one) => some.includes(one)));
+    draft.add('request', words.haveAll(now.network.tally(holders)));
+  } else if (answer === 'unanswered' && (isWaitTold || series.length > 1)) {
+    const outlooks = calls.filter(isWrite).map((call) => describeOutlook(now, call));
+    const mayAllTakeEffect = outlooks.length > 1 && outlooks.every((one) => one === now.words.mayTakeEffect);
+    draft.add('request', outlooks.length === 1 ? outlooks[0] : mayAllTakeEffect && words.mayTakeEffect);
+  } else draft.add('request', ...only(draft.narrate(last.alone)?.sentences, ['answer', 'obstacle']));
+}

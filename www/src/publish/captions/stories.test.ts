@@ -1,0 +1,29 @@
+// Five stories, and their captions as reviewed transcripts. After a change of wording, read the new transcript against the events.
+
+import { expect, test } from 'vitest';
+import { captionsOf, type Staging, stage } from '../../../testing/staged-posts.js';
+
+const STORIES: Record<string, Staging> = {
+  'figure-8': {
+    lines:
+      'elect 1; replicate 2; crash 1; elect 5; replicate 5; crash 5; restart 1; elect 1; replicate 3; crash 1; restart 5; elect 5; restart 1; play 300',
+  },
+  'deposed-leader': { lines: 'isolate 2 3; newLeader; play 100; write 2; play 100; write; play 100; heal; play 300' },
+  snapshot: {
+    servers: 3,
+    lines:
+      'crash 3; play 50; write; play 50; write; play 50; write; play 50; write; play 100; snapshot 1 2; play 50; restart 3; play 300',
+  },
+  'dead-server': { servers: 3, lines: 'write; play 100; crash 3; play 200; voters 1 2 4; play 200; write; play 100' },
+  'cut-link': { servers: 3, lines: 'cut 1 2; play 2000' },
+};
+
+test.for(Object.entries(STORIES))('the post of %s has its reviewed captions', async ([name, staging]) => {
+  const run = await stage(staging);
+  for (const language of ['en', 'zh'] as const) {
+    const captions = await captionsOf(run, language);
+    expect(captions.length).toBeLessThanOrEqual(12);
+    const transcript = captions.map(({ step, text }) => `step ${step}: ${text}\n`).join('');
+    await expect(transcript).toMatchFileSnapshot(`transcripts/${name}.${language}.txt`);
+  }
+});

@@ -1,0 +1,23 @@
+// The worker thread of `thread.ts`.
+
+import { failureOf } from '../../engine/error.js';
+import type { Message, Reply, Request } from './thread.js';
+
+process.getBuiltinModule('node:worker_threads').parentPort?.on('message', async ({ text, port, sent }: Request) => {
+  const send = (message: Message) => {
+    port.postMessage(message);
+    Atomics.add(sent, 0, 1);
+    Atomics.notify(sent, 0);
+  };
+  send(await replyTo(text, (progress) => send({ progress })));
+});
+
+async function replyTo(text: string, onProgress: (line: string) => void): Promise<Reply> {
+  try {
+    // Imported here, so that a broken installation is a reply too.
+    const { record, warningsIn } = await import('./recorder.js');
+    return { attributes: (await record(text, onProgress)).attributes, warnings: await warningsIn(text, undefined) };
+  } catch (error) {
+    return { failure: failureOf(error) };
+  }
+}

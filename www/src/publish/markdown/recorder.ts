@@ -1,0 +1,67 @@
+// Runs the text of a fenced block in Node, for the Markdown plugins and the commands `bake`, `record` and `compile`.
+
+import { failureOf } from '../../engine/error.js';
+import { isTextFormInPlace, openSource } from '../../state/source.js';
+import { withoutButtons } from '../../text-form/buttons.js';
+import { withLineEndAdvice } from '../../text-form/line-ends.js';
+import { optionsIn } from '../../text-form/options.js';
+import { checkLength } from '../../text-form/parse.js';
+import { type RecordFigureOptions, recordFigure, toDataUrl } from '../record-figure.js';
+import type { Attributes } from './markup.js';
+import { checkOptions, inOptionLine } from './options.js';
+import { inFile } from './place.js';
+import { progressLines } from './progress.js';
+
+export { decodeText } from '../../util/decode.js';
+export { markup } from './markup.js';
+export { figureWarnings, warningsIn } from './warnings.js';
+
+/** The attributes of the text's figure, and the recording that they hold. `onProgress` gets some lines if the run is long. */
+export function record(
+  text: string,
+  onProgress: (line: string) => void = () => {},
+): Promise<{ attributes: Attributes; recording: string }> {
+  return withOptions(text, async (options) => {
+    // With `start`, the author has chosen the first picture.
+    const rest = 'start' in options ? {} : { rest: '' };
+    const attributes = { show: 'ring logs caption', ...rest, ...options, source: text };
+    const recording = await recordFigure(attributes, { allEvents: false, onProgress: progressLines(onProgress) });
+    return { attributes: { ...attributes, recorded: await toDataUrl(recording) }, recording };
+  });
+}
+
+/** The recording of an element with these attributes. A mistake in an option line of its `source` names that line. */
+export const recordElement = (attributes: Attributes, options: RecordFigureOptions): Promise<string> =>
+  withOptions(attributes.source ?? '', () => recordFigure(attributes, options));
+
+/** The scenario that the text describes. It has no buttons. */
+export function compile(written: string): Promise<object> {
+  const { text } = withoutButtons(written);
+  return withOptions(text, async () => {
+    const run = await openSource({ script: text });
+    const scenario = run.experiment;
+    run.dispose();
+    return scenario;
+  });
+}
+
+/** An error's message, after the file and the line. */
+export const messageOf = (error: unknown, file: string): string => inFile(failureOf(error), file).message;
+
+/** Throws what the parser would, before anything reads each line of a huge text. */
+export function refuseLongText(text: string): void {
+  if (isTextFormInPlace(text)) checkLength(text);
+}
+
+async function withOptions<T>(text: string, use: (options: Attributes) => Promise<T>): Promise<T> {
+  refuseLongText(text);
+  try {
+    const options = optionsIn(text);
+    const result = await use(options);
+    // The parser knows better what is wrong with a line such as `height`.
+    checkOptions(options);
+    return result;
+  } catch (error) {
+    throw withLineEndAdvice(inOptionLine(error, text), text);
+  }
+}

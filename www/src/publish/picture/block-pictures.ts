@@ -1,0 +1,46 @@
+// What the command `picture` draws of one block.
+
+import { type Appearance, attributesOf, type FileBlock } from '../bake/page/blocks.js';
+import { progressLines } from '../markdown/progress.js';
+import { recordElement } from '../markdown/recorder.js';
+import { type DrawOptions, describeProblem, drawPictures, type Pictures } from './picture-renderer.js';
+
+/** Steps times servers. A sequence diagram needs all events and reads them again, so it takes some seconds from here on. */
+const LONG_SEQUENCE = 15_000;
+
+export type PictureRequest = Appearance & DrawOptions;
+
+export interface BlockPictures {
+  /** From the block's `id` line. */
+  id: string | undefined;
+  pictures: Pictures['pictures'];
+  warnings: string[];
+}
+
+/**
+ * It throws if the block has a mistake or no such caption, or if it does not fit the width. `onProgress` gets some lines if the
+ * run is long.
+ */
+export async function picturesOf(
+  block: FileBlock,
+  request: PictureRequest,
+  onProgress: (line: string) => void = () => {},
+): Promise<BlockPictures> {
+  const { lang, theme } = request;
+  const attributes = attributesOf(block, { lang, theme: theme === 'both' ? 'light' : theme });
+  const longRun = attributes.show?.includes('sequence') ? LONG_SEQUENCE : undefined;
+  const recording = await recordElement(attributes, {
+    allEvents: false,
+    onProgress: progressLines(onProgress, longRun),
+  });
+  const { pictures, warnings } = drawPictures(
+    { attributes, recording },
+    request,
+    progressLines(onProgress, longRun, 'drawing'),
+  );
+  return {
+    id: attributes.id,
+    pictures,
+    warnings: warnings.map((one) => `warning: ${describeProblem(one, 'command')}`),
+  };
+}

@@ -1,0 +1,45 @@
+// Reads the attributes and the recording of a figure outside an element. It works in Node and in a page.
+
+import type { Attributes as AttributeReader } from '../../element/attributes.js';
+import { RecordedRun } from '../../recorded/recorded-run.js';
+import { optionsIn } from '../../text-form/options.js';
+import { type Language, languageIn } from '../../util/language.js';
+import type { Attributes } from '../markdown/markup.js';
+
+/** What the user has chosen. It wins over attributes and option lines. */
+export interface Appearance {
+  lang?: string | undefined;
+  theme?: string | undefined;
+}
+
+/** Adds the option lines of `source` and the defaults. The figure is always run, even if it names a recording. */
+export function pictureAttributes(given: Attributes, { lang, theme }: Appearance): Attributes & { lang: Language } {
+  const text = given.source ?? '';
+  const { recorded: _, ...options } = { ...optionsIn(text), ...given };
+  return {
+    show: 'ring logs caption',
+    ...options,
+    ...(theme && { theme }),
+    lang: languageIn(lang ?? options.lang ?? languageOfCaptions(text)),
+  };
+}
+
+/** There is no page whose language the figure could take. */
+function languageOfCaptions(text: string): Language {
+  const captions = text.match(/^\s*[>＞》].*/gm)?.join() ?? '';
+  return /\p{sc=Han}/u.test(captions) && !/[\p{sc=Hiragana}\p{sc=Katakana}]/u.test(captions) ? 'zh' : 'en';
+}
+
+/** Attributes in the form in which the element's own code reads them. */
+export const asElement = (attributes: Attributes): AttributeReader => ({
+  getAttribute: (name) => attributes[name] ?? null,
+  hasAttribute: (name) => name in attributes,
+  querySelector: () => null,
+});
+
+/** The runs of a recording: one, or two for a figure that compares. */
+export function runsIn(recording: string): [RecordedRun, ...RecordedRun[]] {
+  const run = RecordedRun.parse(recording);
+  const other = run.figure?.withoutRule;
+  return other ? [run, RecordedRun.parse(JSON.stringify(other))] : [run];
+}

@@ -1,0 +1,78 @@
+// What a picture has to leave out, or why it cannot be drawn. The command and the Embed page each word it for their own controls.
+
+import type { ViewName } from '../../model/figure.js';
+import type { Language } from '../../util/language.js';
+
+/** What a picture has in place of a view that it cannot draw. */
+export type Substitute = 'ring' | 'logs' | 'requests';
+
+interface Facts {
+  noSuchCaption: { caption: number; captions: number[] };
+  tooNarrow: { width: number; least: number };
+  noCaptions: object;
+  tooManyPanels: { drawn: number; total: number; next: number };
+  tooManyRows: { drawn: number; total: number };
+  viewNotDrawn: { view: ViewName; instead: Substitute[] };
+}
+
+export type PictureProblem<K extends keyof Facts = keyof Facts> = { [P in K]: { kind: P } & Facts[P] }[K];
+type Wording = { [K in keyof Facts]: (facts: Facts[K]) => string };
+
+const SUBSTITUTES: Record<Language, Record<Substitute, string>> = {
+  en: { ring: 'the cluster', logs: 'the logs', requests: 'a list of the latest requests' },
+  zh: { ring: '集群', logs: '日志', requests: '最近请求的列表' },
+};
+
+const listOf = (all: Substitute[], language: Language): string =>
+  new Intl.ListFormat(language).format(all.map((one) => SUBSTITUTES[language][one]));
+
+const en: Wording = {
+  noSuchCaption: ({ caption, captions }) =>
+    `this figure has no caption ${caption} (its captions: ${captions.join(', ') || 'none'})`,
+  tooNarrow: ({ width, least }) => `this figure does not fit a width of ${width} px; it needs at least ${least} px`,
+  noCaptions: () => 'this figure has no captions, so its picture has one panel',
+  tooManyPanels: ({ drawn, total, next }) =>
+    `the picture has only the first ${drawn} of ${total} panels; choose the captions with the lines start and end, such as "start ${next}"`,
+  tooManyRows: ({ drawn, total }) =>
+    `the sequence has ${total} rows, and a picture shows only the last ${drawn}; begin later with a line such as "start 2", or choose an earlier caption`,
+  viewNotDrawn: ({ view, instead }) =>
+    `a picture cannot show the view "${view}", so ${instead.length > 0 ? `it has ${listOf(instead, 'en')} in its place` : 'that view is left out'}`,
+};
+
+const zh: Wording = {
+  noSuchCaption: ({ caption, captions }) => `这张图没有第 ${caption} 条说明（现有：${captions.join('、') || '无'}）`,
+  tooNarrow: ({ width, least }) => `宽度 ${width} px 放不下这张图，至少需要 ${least} px`,
+  noCaptions: () => '这张图没有说明文字，所以图片只有一格',
+  tooManyPanels: ({ drawn, total, next }) =>
+    `共有 ${total} 格，图片只包含前 ${drawn} 格；可用 start 和 end 指定范围，例如“start ${next}”`,
+  tooManyRows: ({ drawn, total }) =>
+    `时序图共有 ${total} 行，图片只包含最后 ${drawn} 行；可加一行“start 2”推迟起点，或选择更早的说明`,
+  viewNotDrawn: ({ view, instead }) =>
+    `图片不支持 ${view} 视图，${instead.length > 0 ? `改为显示${listOf(instead, 'zh')}` : '已将其省略'}`,
+};
+
+const command: Wording = {
+  ...en,
+  tooNarrow: ({ width, least }) =>
+    `this figure does not fit a width of ${width} px; the smallest that works is --width ${least}`,
+  tooManyRows: ({ drawn, total }) =>
+    `the sequence has ${total} rows, and a picture shows only the last ${drawn}; begin later with a line such as "start 2", or stop earlier with --caption or "rest"`,
+};
+
+/** A language gives a sentence for a page. `command` gives a phrase that names the command's options. */
+export function describeProblem<K extends keyof Facts>(
+  problem: PictureProblem<K>,
+  style: Language | 'command',
+): string {
+  const text = { en, zh, command }[style][problem.kind](problem);
+  return { en: `${text.charAt(0).toUpperCase()}${text.slice(1)}.`, zh: `${text}。`, command: text }[style];
+}
+
+export class PictureError extends Error {
+  readonly problem: PictureProblem;
+
+  constructor(problem: PictureProblem) {
+    super(describeProblem(problem, 'command'));
+    this.problem = problem;
+  }
+}

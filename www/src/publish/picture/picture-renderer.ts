@@ -1,0 +1,72 @@
+// Draws the pictures of a recorded figure, for the command `picture` and the Embed page. It needs no Node API, DOM or engine.
+
+import { languageIn } from '../../util/language.js';
+import type { OnProgress } from '../poster/sequence.js';
+import { captionNumbers, documentOf, type Layout, layoutsOf, type RecordedFigure, type Theme } from './picture.js';
+import { PictureError, type PictureProblem } from './picture-problems.js';
+
+// The Embed page takes these from here too, because this module has its own copy of the views' code: see vite.config.ts.
+export { chooseFiles } from '../bake/package-files.js';
+export { bakeStandalone } from '../bake/standalone.js';
+export { pictureAttributes } from './picture-input.js';
+export { describeProblem, PictureError, type PictureProblem } from './picture-problems.js';
+
+const MAX_PANELS = 12;
+/** No view can be read in a narrower picture. Some need more. */
+const MIN_WIDTH = 280;
+
+export interface DrawOptions {
+  /** Default: the moment that the figure shows before Play. */
+  caption?: number | 'all' | undefined;
+  /** All captions in one picture. */
+  panels?: boolean | undefined;
+  width?: number | undefined;
+  /** `light`, `dark`, or `both` for each picture twice. Default: the figure's attribute. */
+  theme?: string | undefined;
+}
+
+export interface Pictures {
+  /** `caption` is undefined for panels and for the default moment. */
+  pictures: { caption: number | undefined; theme: Theme; svg: string }[];
+  warnings: PictureProblem[];
+}
+
+/** @throws {PictureError} If the figure has no such caption, or does not fit the width. */
+export function drawPictures(figure: RecordedFigure, options: DrawOptions, onProgress?: OnProgress): Pictures {
+  const { caption: wanted, panels, width, theme = figure.attributes.theme } = options;
+  const language = languageIn(figure.attributes.lang ?? '');
+  const numbers = wanted === undefined && !panels ? [] : captionNumbers(figure);
+  if (typeof wanted === 'number' && !numbers.includes(wanted))
+    throw new PictureError({ kind: 'noSuchCaption', caption: wanted, captions: numbers });
+  const chosen = numbers.filter((number) => typeof wanted !== 'number' || number === wanted);
+  const inPanels = Boolean(panels) && chosen.length > 0;
+  const captions = inPanels ? chosen.slice(0, MAX_PANELS) : chosen;
+  const { layouts, warnings } = layoutsOf(figure, { captions, inPanels, language, onProgress });
+  const drawn = layouts.map((layout) => layout(width && Math.max(width, MIN_WIDTH)));
+  if (width !== undefined && drawn.some((picture) => picture.width > width))
+    throw new PictureError({ kind: 'tooNarrow', width, least: leastWidth(layouts) });
+  const themes: Theme[] = theme === 'both' ? ['light', 'dark'] : [theme === 'dark' ? 'dark' : 'light'];
+  const pictures = drawn.flatMap((picture, i) => {
+    const caption = inPanels ? undefined : captions[i];
+    return themes.map((one) => ({ caption, theme: one, svg: documentOf(picture, language, one) }));
+  });
+  return { pictures, warnings: [...(panels ? countWarnings(chosen) : []), ...warnings] };
+}
+
+function leastWidth(layouts: Layout[]): number {
+  const fits = (width: number) => layouts.every((layout) => layout(width).width <= width);
+  let [tooSmall, enough] = [MIN_WIDTH - 1, MIN_WIDTH];
+  while (!fits(enough) && enough < 16 * MIN_WIDTH) [tooSmall, enough] = [enough, 2 * enough];
+  while (enough - tooSmall > 1) {
+    const middle = (tooSmall + enough) >> 1;
+    if (fits(middle)) enough = middle;
+    else tooSmall = middle;
+  }
+  return enough;
+}
+
+function countWarnings(captions: number[]): PictureProblem[] {
+  if (captions.length === 0) return [{ kind: 'noCaptions' }];
+  const next = captions[MAX_PANELS];
+  return next === undefined ? [] : [{ kind: 'tooManyPanels', drawn: MAX_PANELS, total: captions.length, next }];
+}

@@ -1,0 +1,141 @@
+// A figure's moment, or several as panels, as one SVG document that stands alone.
+
+import { figureOf } from '../../element/attributes.js';
+import { type FigureOptions, showsTitle } from '../../model/figure.js';
+import { MIN_FONT } from '../../panels/stage/spots.js';
+import { prepareForFigure } from '../../state/recording-in-figure.js';
+import { runAhead } from '../../state/story/story.js';
+import { COLOURS } from '../../ui/figure/palette.js';
+import { HAS_CJK } from '../../ui/figure/text.js';
+import type { Language } from '../../util/language.js';
+import type { Attributes } from '../markdown/markup.js';
+import { type Block, centred, padded } from '../poster/blocks.js';
+import { LIGHT, tokenOf } from '../poster/colours.js';
+import { type Still, stillOf } from '../poster/moment.js';
+import { type OnProgress, sequenceReader, sequenceWarnings } from '../poster/sequence.js';
+import { svgOf } from '../poster/svg.js';
+import type { Scene } from '../poster/view.js';
+import { viewWarnings } from '../poster/views.js';
+import { asElement, runsIn } from './picture-input.js';
+import { layOut, withTitle } from './picture-layout.js';
+import { layOutPanels } from './picture-panels.js';
+import type { PictureProblem } from './picture-problems.js';
+
+const MARGIN = 16;
+/** A narrower picture has half the margin. */
+const NARROW = 480;
+/** A common column of text. */
+const PANELS_WIDTH = 680;
+/** A rasteriser knows no `system-ui`, and for a character that its font lacks it may take a serif or a Japanese font. */
+const LATIN = 'Segoe UI,Helvetica Neue,Arial,Noto Sans,Liberation Sans,DejaVu Sans,sans-serif';
+const CHINESE = 'PingFang SC,Hiragino Sans GB,Microsoft YaHei,Noto Sans CJK SC';
+
+/** A figure's attributes, and what `record` returns for them. */
+export interface RecordedFigure {
+  attributes: Attributes;
+  recording: string;
+}
+
+export type Theme = 'light' | 'dark';
+
+export interface PictureOptions {
+  /** The number of a caption. Default: the moment at which the figure rests. */
+  caption?: number | undefined;
+  language: Language;
+  theme?: Theme | undefined;
+  width?: number | undefined;
+}
+
+/** The numbers of the captions between the figure's start and its end. */
+export function captionNumbers({ attributes, recording }: RecordedFigure): number[] {
+  return (
+    runAhead(prepareForFigure(runsIn(recording)[0]), optionsOf(attributes))?.stops.map(({ number }) => number) ?? []
+  );
+}
+
+/** Lays a picture out for a width, or for its natural one. The result is wider if the content does not fit. */
+export type Layout = (width?: number) => Block;
+
+/** @throws {RaftError} `noSuchMoment` if the figure has no such caption. */
+export function pictureOf(figure: RecordedFigure, { caption, language, theme, width }: PictureOptions): string {
+  return documentOf(momentLayout(figure, caption, language)(width), language, theme);
+}
+
+/** @throws {RaftError} `noSuchMoment` if the figure has no such caption. */
+export const momentLayout = (recorded: RecordedFigure, caption: number | undefined, language: Language): Layout =>
+  layoutsOf(recorded, { captions: caption === undefined ? [] : [caption], language }).layouts[0] as Layout;
+
+interface Selection {
+  /** In ascending order. Without any, the moment that the figure shows before Play. */
+  captions: number[];
+  inPanels?: boolean;
+  language: Language;
+  onProgress?: OnProgress | undefined;
+}
+
+/** One layout for each caption, or one for all panels, and what they have to leave out. */
+export function layoutsOf(
+  { attributes: given, recording }: RecordedFigure,
+  { captions, inPanels = false, language, onProgress }: Selection,
+): { layouts: Layout[]; warnings: PictureProblem[] } {
+  // A panel has its caption even if the figure shows none.
+  const attributes = inPanels ? { ...given, show: `${optionsOf(given).show} caption` } : given;
+  const figure = optionsOf(attributes);
+  const withSequence = sequenceReader(figure, onProgress);
+  const stills = (captions.length > 0 ? captions : [undefined]).map((caption) => {
+    const { still } = stillAt({ attributes, recording }, caption, language);
+    return { ...still, scenes: still.scenes.map((scene, run) => withSequence({ ...scene, isPanel: inPanels }, run)) };
+  });
+  const scenes = stills.flatMap((still) => still.scenes);
+  const [{ run, t }] = scenes as [Scene];
+  const title = showsTitle(figure) ? t.words(run.experiment.title) : '';
+  // Before the first caption, a still has the title in its place.
+  const withoutTitle = (still: Still) => ({ ...still, captions: still.captions.filter((text) => text !== title) });
+  const painters = inPanels
+    ? [(room = PANELS_WIDTH - 2 * MARGIN) => layOutPanels(stills, captions, figure, room)]
+    : stills.map((still) => (room?: number) => layOut(withoutTitle(still), figure, room));
+  return {
+    layouts: painters.map((paint) => (width) => withMargin((room) => withTitle(title, paint(room), room), width)),
+    warnings: [...viewWarnings(scenes, figure), ...sequenceWarnings(scenes)],
+  };
+}
+
+export function stillAt({ attributes, recording }: RecordedFigure, caption: number | undefined, language: Language) {
+  const figure = optionsOf({ ...attributes, ...(caption !== undefined && { rest: String(caption) }) });
+  return { figure, still: stillOf(runsIn(recording), figure, attributes.highlight ?? '', language) };
+}
+
+function withMargin(draw: (room?: number) => Block, width?: number): Block {
+  if (width === undefined) return padded(draw(), MARGIN, MARGIN);
+  const margin = width < NARROW ? MARGIN / 2 : MARGIN;
+  const block = centred(padded(draw(width - 2 * margin), margin, margin), width);
+  // The diagram has smaller labels on its time axis.
+  const marks = block.marks.map((mark) =>
+    mark.kind === 'text' && mark.size < MIN_FONT ? { ...mark, size: MIN_FONT } : mark,
+  );
+  return { ...block, width: Math.round(block.width), marks };
+}
+
+export function documentOf(picture: Block, language: Language, theme: Theme = 'light'): string {
+  const hasChinese = picture.marks.some((mark) => mark.kind === 'text' && HAS_CJK.test(mark.text));
+  const font = `system-ui,${hasChinese ? `${CHINESE},` : ''}${LATIN}`;
+  const colour = (light: string) => (theme === 'dark' && DARK.get(light)) || light;
+  const marks = picture.marks.map((mark) => ({
+    ...mark,
+    fill: mark.fill && colour(mark.fill),
+    stroke: mark.stroke && colour(mark.stroke),
+  }));
+  const svg = svgOf({ ...picture, marks }, font, colour(LIGHT.surface));
+  return `${svg.replace(' role=', ` xml:lang="${language}" role=`)}\n`;
+}
+
+/** By the light colour. */
+const DARK = new Map(COLOURS.map((name) => [LIGHT[name], tokenOf(name)?.match(/#\w+/g)?.[1]]));
+
+/** A block that asks for the whole Sandbox gets the default views. */
+function optionsOf(attributes: Attributes): FigureOptions {
+  const resting = { ...(!('start' in attributes) && { rest: '' }), ...attributes };
+  return (
+    figureOf(asElement(resting)) ?? (figureOf(asElement({ ...resting, show: 'ring logs caption' })) as FigureOptions)
+  );
+}

@@ -1,0 +1,44 @@
+// The shapes that the logs of a poster share with their key.
+
+import type { Overwritten } from '../../../model/log-cells.js';
+import { box, type Mark, n, type PathMark, path } from '../../../ui/figure/marks.js';
+import { measure } from '../../../ui/figure/text.js';
+import { LIGHT, tintOf } from '../colours.js';
+import { label } from '../view.js';
+
+export interface Area {
+  x: number;
+  y: number;
+  width: number;
+  height: number;
+}
+
+export const PENDING: Partial<PathMark> = { dash: [3, 2], fillOpacity: 0.55 };
+export const VOLATILE: Partial<PathMark> = { dash: [1, 2] };
+export const COMMIT_BAR: Partial<PathMark> = { stroke: LIGHT.ink, strokeWidth: 2 };
+
+/** Diagonal lines, cut at the edges of the area. */
+export function hatching({ x, y, width, height }: Area): Mark {
+  const strokes: string[] = [];
+  for (let along = 8; along < width + height - 4; along += 9) {
+    const [from, to] = [Math.max(0, along - height), Math.min(width, along)];
+    strokes.push(`M${n(x + from)} ${n(y + along - from)}L${n(x + to)} ${n(y + along - to)}`);
+  }
+  return path(strokes.join(''), { stroke: LIGHT.muted, strokeWidth: 2, strokeOpacity: 0.22 });
+}
+
+/** What an overwritten entry can say, the fullest first. */
+export const traceTexts = ({ entry }: Overwritten): string[] => [`${entry.term} ${entry.text}`.trim(), `${entry.term}`];
+
+export const traceWidth = (text: string): number => Math.ceil(measure(text, 11)) + 10;
+
+/** An overwritten entry, struck through. */
+export function drawTrace({ x, y, width, height }: Area, text: string, isAlarming: boolean): Mark[] {
+  const ink = isAlarming ? LIGHT.danger : LIGHT.muted;
+  const look = isAlarming ? { stroke: ink, fill: LIGHT['danger-soft'] } : { stroke: tintOf(0).stroke };
+  return [
+    path(box(x, y, width, height, Math.min(5, height / 4)), { ...look, dash: [3, 2] }),
+    ...(text ? [label(text, x + width / 2, y + height / 2, { size: 11, fill: ink })] : []),
+    path(`M${n(x + 2)} ${n(y + height / 2)}h${n(width - 4)}`, { stroke: ink }),
+  ];
+}

@@ -1,0 +1,50 @@
+// Asks the figure's own code which columns the logs of a poster leave out.
+
+import { serverNames } from '../../../i18n/named.js';
+import { targetsOf } from '../../../model/highlight.js';
+import { cellsOf } from '../../../model/log-cells.js';
+import { capacity, extentOf, minCellPx, type Span } from '../../../panels/logs/axis.js';
+import { type Columns, fitsAllNames, headOf, revealedMarks } from '../../../panels/logs/columns.js';
+import { referenceOf } from '../../../panels/logs/log-conflicts.js';
+import { readLogs } from '../../../panels/logs/read.js';
+import { MIN_TAIL, startingAt, tailOf } from '../../../panels/logs/tail.js';
+import type { Scene } from '../view.js';
+import { historyOf } from './log-content.js';
+
+/** What a figure's logs of this width have in `indexes`. By default those are the last that fit, before any give way to commands. */
+export function figureColumns(scene: Scene, widthPx: number, lines: number, indexes?: Span): Columns | undefined {
+  const { run, t, highlight, story } = scene;
+  const { servers } = run.frame();
+  const reference = referenceOf(servers);
+  if (!reference) return undefined;
+  const head = headOf(serverNames(servers.length, t), widthPx, false);
+  const { first, last } = extentOf(servers);
+  const count = Math.min(last - first + 1, capacity(widthPx, head.px, minCellPx(last)));
+  const span = indexes ?? { first: last - count + 1, count };
+  const state = readLogs(
+    { run, t, highlight, reference, history: historyOf(scene).history, given: story?.given },
+    span,
+  );
+  return {
+    ...span,
+    t,
+    highlight,
+    lines,
+    rows: state.rows,
+    cells: state.rows.map((row) => cellsOf(row, state.reference, span)),
+    roomPx: widthPx - head.px - 1,
+    marks: revealedMarks(highlight),
+    hasNotes: false,
+    compact: true,
+  };
+}
+
+/** The first index that the figure shows, if it leaves out columns for the sake of commands. */
+export function tailStart(whole: Columns, isPlayable: boolean): number | undefined {
+  const meant = targetsOf(whole.highlight, 'entries');
+  if (meant.some(({ first }) => first < whole.first)) return undefined;
+  let tail = whole;
+  if (!isPlayable || meant.length > 0) tail = tailOf(whole);
+  else while (tail.count > MIN_TAIL && !fitsAllNames(tail)) tail = startingAt(tail, tail.first + 1);
+  return tail === whole ? undefined : tail.first;
+}

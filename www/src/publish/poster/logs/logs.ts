@@ -1,0 +1,420 @@
+// The logs of a poster or a picture, aligned by index.
+
+import { serverNames } from '../../../i18n/named.js';
+import { isGivenEntry } from '../../../model/given-logs.js';
+import { hasServer, reveals, targetsOf } from '../../../model/highlight.js';
+import { appearance, type FrameServer, isSpare, type LogWindow } from '../../../model/index.js';
+import { conflictOf, type Overwritten } from '../../../model/log-cells.js';
+import { type MemberStatus, readMembership } from '../../../model/membership.js';
+import { isOldLeader } from '../../../model/old-leaders.js';
+import type { Columns } from '../../../panels/logs/columns.js';
+import type { Commits } from '../../../panels/logs/commits.js';
+import { referenceOf } from '../../../panels/logs/log-conflicts.js';
+import { type SnapshotForm, snapshotForms } from '../../../panels/logs/snapshots.js';
+import { describeLogRow } from '../../../ui/describe-server.js';
+import { box, type Mark, n, path } from '../../../ui/figure/marks.js';
+import { fittedNames, nameWidth } from '../../../ui/figure/names.js';
+import { measure } from '../../../ui/figure/text.js';
+import { type PostKeyItem, postKeyOf } from '../../../ui/log-keys.js';
+import { describeLogs, sentences } from '../alternative.js';
+import { type Block, chip, column, EMPTY } from '../blocks.js';
+import { LIGHT, tintOf } from '../colours.js';
+import { label, QUIET, type Scene } from '../view.js';
+import { type Cell, cellsOf, historyOf, snapshotStateOf } from './log-content.js';
+import {
+  type Band,
+  type Column,
+  crowdedBand,
+  evened,
+  termWidth,
+  textIn,
+  textWidth,
+  totalWidth,
+  USUAL_CELL,
+  wholeBand,
+  widened,
+  wrappedBands,
+} from './log-layout.js';
+import { type Area, COMMIT_BAR, drawTrace, hatching, PENDING, traceTexts, traceWidth, VOLATILE } from './log-marks.js';
+import { omittedNotes, overwrittenNotes, snapshotNotes } from './log-notes.js';
+import { figureColumns, tailStart } from './log-tail.js';
+
+/** A picture shows this many indexes. */
+export const MAX_INDEXES = 40;
+const HEADER = 20;
+const LINE = 12;
+const MIN_COLUMNS = 3;
+const MIN_CELL = 22;
+const MAX_NAME = 72;
+/** The rows of a poster get further lines of text only within this height. */
+const MAX_POSTER_ROWS = 240;
+/** The width of the names in a figure. */
+const FIGURE_LEFT = 46;
+/** A figure of 680 px, or one on a phone, has logs that are this much narrower than its poster's. */
+const FIGURE_INSET = 11;
+/** How far the heading may reach into a picture's margin. */
+const OVERHANG = 8;
+const MARKED = { stroke: LIGHT.accent, strokeWidth: 2 };
+
+const rowHeight = (lines: number): number => (lines === 1 ? 26 : 10 + LINE * lines);
+
+interface Row {
+  server: FrameServer;
+  name: string;
+  /** Empty if it is not shown. */
+  role: string;
+  log: LogWindow;
+  cells: Cell[];
+  snapshotState: string;
+}
+
+/** What all bands share. */
+interface Table {
+  scene: Scene;
+  rows: Row[];
+  /** Of all servers, from 1 on. */
+  logs: LogWindow[];
+  commits: Commits;
+  /** The room for the names, and for the roles. */
+  left: number;
+  right: number;
+  /** The last index that is in every snapshot, and the last of any log. */
+  compacted: number;
+  longest: number;
+  /** In a poster: the figure's own view of the same entries. */
+  figure?: Columns | undefined;
+  /** Old columns have given way to commands. */
+  isTail?: boolean;
+}
+
+export interface LogsBlock extends Block {
+  /** In a poster, the marks that it has. */
+  key: PostKeyItem[];
+}
+
+/**
+ * A picture continues in further bands until every entry has its command. A poster has one band, and shortens what does not fit.
+ * Of longer logs, both show the highlighted entries, or else the end. `hasRoles` adds each server's role, for a figure without the ring.
+ */
+export function drawLogs(scene: Scene, width: number, hasRoles: boolean, isPlayable = false): LogsBlock {
+  const { t, highlight, isPoster } = scene;
+  const { history, ...whole } = tableOf(scene, width, hasRoles);
+  const { table, columns } = isPoster && scene.inPost ? asInFigure(whole, width, isPlayable) : whole;
+  const { rows, logs, commits, compacted, longest } = table;
+  const bands = bandsOf(table, columns, width - table.left - table.right);
+  const first = columns[0]?.index ?? 1;
+  const last = first + columns.length - 1;
+  const drawn = bands.map((band) => drawBand(table, band, band === bands.at(-1)));
+  const heading = drawHeading(table, columns[0] as Column, bands[0]?.columns[0] as Column);
+
+  const hasSnapshotNotes = !isPoster || reveals(highlight, 'snapshot');
+  const snapshots = rows
+    .filter((row) => hasSnapshotNotes && row.log.lastIncludedIndex > 0)
+    .filter((row) => !bands.some((band) => showsWholeSnapshot(table, row, band)))
+    .map(({ log, snapshotState }) => ({
+      server: log.server,
+      text: snapshotForms(log, snapshotState, false, t)[0]?.lines[0] ?? '',
+    }));
+  const omitted: [number, number][] = [
+    [compacted + 1, table.isTail ? 0 : first - 1],
+    [last + 1, longest],
+  ];
+  const safe = commits.safeIndex === undefined ? '' : t.logs.safe(commits.safeIndex);
+  const grid = column(drawn, 8, 0);
+  const block = column(
+    [
+      {
+        // A figure's logs begin at the left, above their key.
+        width: table.figure ? Math.max(width, grid.width) : grid.width,
+        height: grid.height,
+        marks: [...heading, ...grid.marks],
+        alternative: describeLogs(scene),
+      },
+      ...omittedNotes(scene, omitted, width),
+      ...snapshotNotes(scene, snapshots, width),
+      safe ? { ...chip(safe, 'highlighted', width), alternative: sentences([safe], t) } : EMPTY,
+      ...overwrittenNotes(scene, history, logs, last, width),
+    ],
+    6,
+  );
+  return {
+    ...block,
+    key: keyOf(
+      table,
+      bands.flatMap((band) => band.columns),
+    ),
+  };
+}
+
+/** Leaves out the columns that the figure leaves out, and indents the others as it does if that costs no text. */
+function asInFigure({ table, columns: all }: { table: Table; columns: Column[] }, width: number, isPlayable: boolean) {
+  const { scene, rows, left, right } = table;
+  const lines = posterLines(rows.length);
+  const room = width - left - right;
+  const figureWidth = width - FIGURE_INSET - (right - 2);
+  const band = wholeBand(all, room, lines);
+  const end = band ? undefined : figureColumns(scene, figureWidth, lines);
+  const start = (end && tailStart(end, isPlayable)) ?? 0;
+  const columns = all.filter(({ index }) => index >= start);
+  const figure = figureColumns(scene, figureWidth, lines, { first: columns[0]?.index ?? 1, count: columns.length });
+  if (columns.length < all.length)
+    return { table: { ...table, figure, isTail: true, left: Math.max(FIGURE_LEFT, left + 6) }, columns };
+  const spare = band ? room - totalWidth(withExtras({ ...table, figure }, band, room).columns) : 0;
+  return { table: { ...table, figure, left: Math.max(left, Math.min(FIGURE_LEFT, left + spare)) }, columns };
+}
+
+/** `least` is the first column at its least width. That decides whether a picture has the heading, because its layouts are compared by their texts. */
+function drawHeading({ scene, left, compacted, isTail }: Table, least: Column, drawn: Column): Mark[] {
+  const { title } = scene.t.logs;
+  const startBefore = ({ index, width, traceWidth = 0 }: Column) =>
+    left + (width - traceWidth - measure(indexText(index, compacted), 11)) / 2 - 3 - measure(title, 11, true);
+  const x = Math.min(2, Math.floor(startBefore(drawn)));
+  if (scene.isPoster ? x < 0 : startBefore(least) < -OVERHANG) return [];
+  return [
+    label(title, x, HEADER / 2, { ...QUIET, anchor: 'start', weight: '600' }),
+    ...(isTail ? [omission(left, HEADER / 2)] : []),
+  ];
+}
+
+const indexText = (index: number, compacted: number): string =>
+  index === compacted && index > 1 ? `1–${index}` : String(index);
+
+const omission = (left: number, y: number): Mark => label('…', left + 1, y, { ...QUIET, anchor: 'end' });
+
+function keyOf({ figure, scene }: Table, columns: Column[]): PostKeyItem[] {
+  if (!figure) return [];
+  const { rows, cells } = figure;
+  const drawn = cells.map((row) =>
+    row.flatMap((cell) => {
+      const column = columns.find(({ index }) => index === cell.first);
+      return column ? { ...cell, overwritten: column.traceWidth ? cell.overwritten : undefined } : [];
+    }),
+  );
+  return postKeyOf(rows, drawn, scene.t);
+}
+
+/** How much higher a poster's logs are than rows of one line with nothing below them. */
+export function extraHeightOfLogs(scene: Scene, width: number): number {
+  const rows = scene.run.frame().servers.filter((server) => !isSpare(server)).length;
+  return drawLogs({ ...scene, isPoster: true }, width, false).height - bandHeight(rows, 1);
+}
+
+const bandHeight = (rows: number, lines: number): number => HEADER + rows * rowHeight(lines) + 2;
+
+/** The indexes that are shown, in columns of the least width. */
+function tableOf(scene: Scene, width: number, hasRoles: boolean) {
+  const { run, t, highlight, isPoster } = scene;
+  const { history, commits } = historyOf(scene);
+  const frame = run.frame();
+  const servers = frame.servers.filter((server) => !isSpare(server));
+  const names = fittedNames(serverNames(frame.header.servers, t), 12, MAX_NAME);
+  const members = readMembership(run).servers;
+  const roleOf = (server: FrameServer) =>
+    hasRoles
+      ? describeLogRow(
+          server,
+          { ...(members[server.id - 1] as MemberStatus), isOld: isOldLeader(server, frame) },
+          t,
+          false,
+        )
+      : '';
+  const left = Math.ceil(Math.max(...names.map((name) => nameWidth(name, 12)))) + 12;
+  const right = Math.max(2, ...servers.map(roleOf).map((role) => (role ? textWidth([role]) : 0)));
+  const room = width - left - right;
+
+  const longest = Math.max(...servers.map(({ lastIndex }) => lastIndex));
+  const compacted = Math.min(...servers.map(({ lastIncludedIndex }) => lastIncludedIndex));
+  const start = Math.max(1, compacted);
+  const end = Math.max(MIN_COLUMNS, longest);
+  const least = Math.max(MIN_CELL, Math.ceil(measure(String(end), 11)) + 6);
+  const all = end - start + 1;
+  const compactedWidth = compacted > 1 ? Math.max(least, textWidth([`1–${compacted}`])) : least;
+  const most = isPoster
+    ? posterColumns(scene, all, least, room - compactedWidth + least, posterLines(servers.length))
+    : MAX_INDEXES + Math.sign(compacted);
+  const count = Math.min(all, most);
+  const meant = targetsOf(highlight, 'entries').map(({ first }) => first - 1);
+  const first = Math.max(start, Math.min(end - count + 1, ...meant));
+
+  const logs = frame.servers.map(({ id }) => run.log(id, first, count));
+  const rows = servers.map((server): Row => {
+    const log = logs[server.id - 1] as LogWindow;
+    const cells = cellsOf(scene, log).filter(({ entry }) => entry.index < first + count);
+    const snapshotState = snapshotStateOf(scene, history, log);
+    return { server, name: names[server.id - 1] ?? '', role: roleOf(server), log, cells, snapshotState };
+  });
+  const columns = Array.from({ length: count }, (_, i): Column => {
+    const index = first + i;
+    const cells = rows.flatMap((row) => row.cells.filter(({ entry }) => entry.index === index));
+    return { index, cells, width: index === compacted ? compactedWidth : least };
+  });
+  const table: Table = { scene, rows, logs, commits, left, right, compacted, longest };
+  return { table, columns, history };
+}
+
+const posterLines = (rows: number): number => [3, 2].find((lines) => rows * rowHeight(lines) <= MAX_POSTER_ROWS) ?? 1;
+
+/** How many of `all` indexes a poster has room for. Other indexes give way to the commands of highlighted entries. */
+function posterColumns(scene: Scene, all: number, least: number, room: number, lines: number): number {
+  const { run, highlight } = scene;
+  const fitting = Math.floor(room / least);
+  const meant = targetsOf(highlight, 'entries')
+    .flatMap(({ first }) => run.frame().servers.flatMap(({ id }) => cellsOf(scene, run.log(id, first, fitting))))
+    .filter(({ isMeant }) => isMeant);
+  const indexes = [...new Set(meant.map(({ entry }) => entry.index))];
+  const columns = indexes.map((index) =>
+    widened({ index, cells: meant.filter(({ entry }) => entry.index === index), width: least }, -1, lines),
+  );
+  const count = columns.length + Math.floor((room - totalWidth(columns)) / least);
+  // The index before the highlighted ones is shown too.
+  if (columns.length > 0 && count > Math.max(...indexes) - Math.min(...indexes) + 1) return count;
+  // A log that has to be cut anyway leaves room for the text of one entry.
+  return all <= fitting ? all : Math.max(1, Math.floor((room - USUAL_CELL) / least) + 1);
+}
+
+function bandsOf(table: Table, columns: Column[], room: number): Band[] {
+  const { isPoster } = table.scene;
+  const maxLines = isPoster ? posterLines(table.rows.length) : 2;
+  const whole = wholeBand(columns, room, maxLines);
+  if (whole) return [evened(withExtras(table, whole, room), room)];
+  return isPoster ? [evened(crowdedBand(columns, room, maxLines), room)] : wrappedBands(columns, room);
+}
+
+const withExtras = (table: Table, band: Band, room: number): Band =>
+  withTraces(table, withSnapshots(table, band, room), room);
+
+const traceAt = ({ figure }: Table, server: number, index: number): Overwritten | undefined =>
+  figure?.rows.find(({ id }) => id === server)?.overwritten.get(index);
+
+/** Gives overwritten entries the free room: for their texts, or else for their terms. */
+function withTraces(table: Table, band: Band, room: number): Band {
+  for (const form of [0, 1]) {
+    const columns = band.columns.map((one) => {
+      const traces = table.rows.flatMap(({ server }) => traceAt(table, server.id, one.index) ?? []);
+      const more = Math.max(0, ...traces.map((trace) => traceWidth(traceTexts(trace)[form] ?? '')));
+      return { ...one, width: one.width + more, traceWidth: more };
+    });
+    if (totalWidth(columns) <= room) return { ...band, columns };
+  }
+  return band;
+}
+
+/** Gives each snapshot the free room that its fullest text needs. */
+function withSnapshots({ rows, scene }: Table, { columns, lines }: Band, room: number): Band {
+  const wider = columns.map((one) => ({ ...one }));
+  for (const { log, snapshotState } of rows.toSorted((a, b) => a.log.lastIncludedIndex - b.log.lastIncludedIndex)) {
+    const covered = wider.filter(({ index }) => index <= log.lastIncludedIndex);
+    const lacking = snapshotForms(log, snapshotState, lines > 1, scene.t)
+      .map((form) => textWidth(form.lines) - totalWidth(covered))
+      .find((more) => totalWidth(wider) + more <= room);
+    if (covered[0]) covered[0].width += Math.max(0, lacking ?? 0);
+  }
+  return { columns: wider, lines };
+}
+
+/** The width of the part of a snapshot that is in this band, and what it has room to say. */
+function snapshotIn(
+  { scene }: Table,
+  { log, snapshotState }: Row,
+  band: Band,
+): { span: number; form?: SnapshotForm | undefined } {
+  const span = totalWidth(band.columns.filter(({ index }) => index <= log.lastIncludedIndex));
+  const forms = snapshotForms(log, snapshotState, band.lines > 1, scene.t);
+  return { span, form: forms.find(({ lines }) => textWidth(lines) <= span) };
+}
+
+function showsWholeSnapshot(table: Table, row: Row, band: Band): boolean {
+  const { form } = snapshotIn(table, row, band);
+  return form?.hasTerm === true && (form.hasState || !row.snapshotState);
+}
+
+function drawBand(table: Table, band: Band, isLast: boolean): Block {
+  const { scene, rows, left, right, compacted, longest, commits } = table;
+  const { highlight } = scene;
+  const { columns, lines } = band;
+  const height = rowHeight(lines);
+  const xOf = (at: number) => left + totalWidth(columns.filter(({ index }) => index < at));
+  const marks: Mark[] = columns.map(({ index, width, traceWidth = 0 }) =>
+    label(indexText(index, compacted), xOf(index) + (width - traceWidth) / 2, HEADER / 2, QUIET),
+  );
+  for (const [i, row] of rows.entries()) {
+    const { id, commitIndex, lastIndex, durableIndex } = row.server;
+    const look = appearance(row.server);
+    const y = HEADER + i * height;
+    const middle = y + height / 2;
+    const fill = hasServer(highlight, id) ? LIGHT.accent : look === 'crashed' ? LIGHT.crashed : LIGHT.ink;
+    marks.push(label(row.name, 2, middle, { anchor: 'start', weight: '600', fill }));
+    const first = columns[0]?.index ?? 1;
+    if (table.isTail && lastIndex > 0) marks.push(omission(left, middle));
+    if (table.figure && lastIndex > 0 && lastIndex < first)
+      marks.push(label(scene.t.logs.endsAt(lastIndex), left + 8, middle, { ...QUIET, anchor: 'start' }));
+    const { span, form } = snapshotIn(table, row, band);
+    if (span > 0)
+      marks.push(
+        path(box(left + 2, y + 2, span - 4, height - 4, 5), {
+          ...tintOf(0),
+          ...(reveals(highlight, 'snapshot') && MARKED),
+        }),
+        ...stacked(form?.lines ?? ['…'], left + span / 2, middle),
+      );
+    for (const { index, width, traceWidth: more = 0 } of columns) {
+      const x = xOf(index);
+      const cell = row.cells.find(({ entry }) => entry.index === index);
+      const isVolatile = table.figure !== undefined && index > durableIndex;
+      if (cell) marks.push(...drawCell(table, cell, { x, y, width: width - more, height }, lines, isVolatile));
+      const trace = traceAt(table, id, index);
+      const text = trace && traceTexts(trace).find((one) => traceWidth(one) <= more);
+      const area = { x: cell ? x + width - more : x + 2, y: y + 2, width: more - 3, height: height - 4 };
+      if (text) marks.push(...drawTrace(area, text, trace.was !== 'uncommitted'));
+    }
+    const isBarBefore =
+      table.figure && commitIndex === 0 && row.cells[0]?.entry.index === first && first === 1 && look !== 'crashed';
+    if ((isBarBefore || columns.some(({ index }) => index === commitIndex)) && commits.showsIndex(commitIndex)) {
+      const bar = reveals(highlight, 'commit') ? { stroke: LIGHT.accent, strokeWidth: 3 } : COMMIT_BAR;
+      marks.push(path(`M${n(xOf(commitIndex + 1))} ${y + 1}v${height - 2}`, bar));
+    }
+    if (row.role && isLast) {
+      const colour = LIGHT[look === 'preCandidate' ? 'precandidate' : look];
+      marks.push(label(row.role, xOf(longest + 1) + 8, middle, { anchor: 'start', size: 11, fill: colour }));
+    }
+  }
+  return { width: left + totalWidth(columns) + right, height: bandHeight(rows.length, lines), marks, alternative: '' };
+}
+
+function drawCell({ scene, logs, commits }: Table, cell: Cell, area: Area, lines: number, isVolatile: boolean): Mark[] {
+  const { entry } = cell;
+  const inner = { x: area.x + 2, y: area.y + 2, width: area.width - 4, height: area.height - 4 };
+  const reference = logs[(referenceOf(scene.run.frame().servers)?.id ?? 0) - 1];
+  const isConflict = reference && !isGivenEntry(scene.story?.given, entry) && conflictOf(entry, { log: reference });
+  const isCommitted = commits.isCommitted(entry, logs);
+  const look = {
+    ...tintOf(entry.term),
+    ...(!isCommitted && PENDING),
+    ...(isVolatile && VOLATILE),
+    ...(isConflict && { stroke: LIGHT.candidate }),
+    ...((cell.isMeant || (isCommitted && commits.safeIndex !== undefined)) && MARKED),
+  };
+  return [
+    path(box(inner.x, inner.y, inner.width, inner.height, 5), look),
+    ...(isConflict ? [hatching(inner)] : []),
+    ...cellText(cell, area, lines),
+  ];
+}
+
+const stacked = (lines: string[], x: number, middle: number): Mark[] =>
+  lines.map((line, i) => label(line.trim(), x, middle + (i - (lines.length - 1) / 2) * LINE, { size: 11 }));
+
+/** The term, with the command beside or below it. */
+function cellText(cell: Cell, { x, y, width, height }: Area, lines: number): Mark[] {
+  const term = (atX: number, atY: number) => label(String(cell.entry.term), atX, atY, { size: 11, weight: '600' });
+  const [centre, middle] = [x + width / 2, y + height / 2];
+  const texts = textIn(cell, width, lines);
+  const [words] = texts;
+  if (!words) return [term(centre, middle)];
+  if (lines > 1)
+    return [term(centre, middle - (texts.length * LINE) / 2), ...stacked(texts, centre, middle + LINE / 2)];
+  // The dots lie below the term, where they take no width.
+  if (words === '…') return [term(centre, middle), ...stacked(texts, centre, middle + 5)];
+  const start = x + (width + termWidth(cell) - measure(words, 11)) / 2;
+  return [term(start - termWidth(cell) / 2 - 2, middle), label(words, start, middle, { anchor: 'start', size: 11 })];
+}

@@ -1,0 +1,72 @@
+// The poster of a figure. Its views are separate pictures and its caption is text, so poster.css can lay it out for any width.
+
+import { serverNames } from '../../i18n/named.js';
+import { parseAllow } from '../../model/allow.js';
+import { captionParts, mentionLooks, unbrokenParts } from '../../model/caption-parts.js';
+import { type FigureOptions, showsTitle } from '../../model/figure.js';
+import { momentAt } from '../../model/story.js';
+import type { RecordedRun } from '../../recorded/recorded-run.js';
+import { isRightToLeft } from '../../ui/figure/direction.js';
+import type { Language } from '../../util/language.js';
+import { escaped } from '../bake/page/tags.js';
+import { stillOf } from './moment.js';
+import { ringRoom } from './ring/ring-room.js';
+import { hasSequence, sequencePoster } from './sequence.js';
+import { statusOf } from './status.js';
+import { withTapTargets } from './taps.js';
+import type { Scene } from './view.js';
+import { svgOf, viewsOf } from './views.js';
+
+/** Only `span` and `svg`, because Markdown may have put the element into a paragraph. */
+export const span = (name: string, html: string, attributes = ''): string =>
+  html && `<span class="raft-${name}"${attributes}>${html}</span>`;
+
+const withWholeEntries = (text: string): string =>
+  unbrokenParts(text)
+    .map((part, i) => (i % 2 ? span('unbroken', escaped(part)) : escaped(part)))
+    .join('');
+
+/** The HTML of the moment at which the figure opens. It moves the runs, of which a figure that compares has two. */
+export function posterOf(
+  runs: RecordedRun[],
+  figure: FigureOptions,
+  highlight: string,
+  language: Language,
+  changesMembership = false,
+): string {
+  const { scenes, captions } = stillOf(runs, figure, highlight, language);
+  const takesTaps = typeof figure.allow === 'string' && parseAllow(figure.allow).includes('crash');
+  const pictures = scenes.map((scene) => {
+    const status = statusOf(scene, figure).map(({ name, text }) => span(name, escaped(text)));
+    const views = viewsOf({ ...scene, takesTaps, inPost: true, room: ringRoom(scene, changesMembership) }, figure).map(
+      (view) => span(view.name, withTapTargets(svgOf(view), view.marks)),
+    );
+    const sequence = hasSequence(figure) ? sequencePoster(scene, figure) : '';
+    return span('run', span('status', status.join(' ')) + span('views', views.join('')) + sequence);
+  });
+  const [{ run, t }] = scenes as [Scene];
+  const title = showsTitle(figure) ? t.words(run.experiment.title) : '';
+  const looks = figure.compare ? [] : mentionLooks(run);
+  const markup = (caption: string) =>
+    captionParts(caption, serverNames(looks.length, t))
+      .map(({ text, server }) => {
+        const look = looks[server - 1];
+        return look ? span('mention', escaped(text), ` data-look="${look}"`) : withWholeEntries(text);
+      })
+      .join('');
+  // Before the first caption, the title is in its place, unless it has a line of its own.
+  const isOpening = scenes.every(({ run, story }) => !(story && momentAt(story, run.frame().header)));
+  const caption = captions.map((text) =>
+    span(
+      'caption',
+      isOpening ? (title ? '&nbsp;' : escaped(text)) : markup(text),
+      isRightToLeft(text) ? ' dir="rtl"' : '',
+    ),
+  );
+  return span(
+    'poster',
+    span('title', escaped(title), ' dir="auto"') +
+      span('runs', pictures.join('')) +
+      span('captions', caption.join(' ')),
+  );
+}

@@ -1,0 +1,68 @@
+// The links of a poster's ring, and the walls of a partition.
+
+import { targetsOf } from '../../../model/highlight.js';
+import type { ClusterMembership } from '../../../model/membership.js';
+import { type Geometry, type Point, serverPosition } from '../../../panels/stage/geometry.js';
+import { APART, alongLink, linkPath, tip } from '../../../panels/stage/link-path.js';
+import { type Box, IMPORTANCE } from '../../../panels/stage/placement.js';
+import { alongWalls, MIN_FONT, sizeOf } from '../../../panels/stage/spots.js';
+import { between, distance } from '../../../panels/stage/walls.js';
+import { unlinkedServers } from '../../../ui/describe-server.js';
+import { n, type PathMark, path } from '../../../ui/figure/marks.js';
+import { measure } from '../../../ui/figure/text.js';
+import { LIGHT } from '../colours.js';
+import type { Scene } from '../view.js';
+import { at, line, type Part, textIn } from './ring-part.js';
+
+const CUT = { stroke: LIGHT.danger, strokeOpacity: 0.5, dash: [3, 4] };
+const CROSS = { stroke: LIGHT.danger, strokeWidth: 2, cap: 'round' } as const;
+
+const cross = ({ x, y }: Point): string => `M${n(x - 4)} ${n(y - 4)}l8 8m0 -8l-8 8`;
+
+export function links({ run, t, highlight }: Scene, geometry: Geometry, membership: ClusterMembership): Part {
+  const frame = run.frame();
+  const { walls, label: named, places, lines, groups } = geometry;
+  const [whole, cut, crosses] = [[], [], []] as [string[], string[], string[]];
+  const oneWay: PathMark[] = [];
+  const unlinked = unlinkedServers(frame, membership);
+  // In a crowd, all links together would be a blot.
+  const hasLinks = (id: number) => lines > 0 && !unlinked.includes(id);
+  for (const [a, from] of places) {
+    for (const [b, to] of places) {
+      const isWalledOff = walls.length > 0 && !groups.some((group) => group.includes(a) && group.includes(b));
+      if (a >= b || isWalledOff) continue;
+      const [there, back] = [frame.cut(a, b), frame.cut(b, a)];
+      if (there !== back) oneWay.push(...direction(from, to, there, geometry), ...direction(to, from, back, geometry));
+      else if (there) {
+        cut.push(line(from, to));
+        crosses.push(cross(between(from, to, 0.5)));
+      } else if (hasLinks(a) && hasLinks(b)) whole.push(line(from, to));
+    }
+  }
+  const meant = targetsOf(highlight, 'link')
+    .filter(({ a, b }) => places.has(a) && places.has(b))
+    .map(({ a, b }) => line(serverPosition(geometry, a), serverPosition(geometry, b)));
+  const marks = [
+    path(meant.join(''), { stroke: LIGHT.accent, strokeWidth: 7, strokeOpacity: 0.35 }),
+    path(whole.join(''), { stroke: LIGHT.line, strokeWidth: 1.5 }),
+    path(cut.join(''), CUT),
+    path(crosses.join(''), CROSS),
+    ...oneWay,
+    path(walls.map(([a, b]) => line(a, b)).join(''), { stroke: LIGHT.danger, strokeWidth: 1.5, dash: [6, 5] }),
+  ].filter(({ d }) => d);
+  if (!named) return { marks, labels: [] };
+  const spots = () => alongWalls(named, sizeOf(measure, t.cluster.wall, MIN_FONT), geometry);
+  const draw = (spot: Box) => textIn(t.cluster.wall, spot, { fill: LIGHT.danger });
+  return { marks, labels: [{ key: 'wall', importance: IMPORTANCE.detail, spots, draw }] };
+}
+
+/** One direction of a link that is cut one way. */
+function direction(from: Point, to: Point, isCut: boolean, { radius }: Geometry): PathMark[] {
+  const look = { stroke: isCut ? LIGHT.danger : LIGHT['line-strong'], strokeWidth: 1.5 };
+  const head = alongLink(from, to, APART, Math.min(0.78, 1 - (radius + 4) / distance(from, to)));
+  return [
+    path(linkPath(from, to, APART, false), isCut ? CUT : look),
+    path(tip(from, to), { ...look, matrix: at(head) }),
+    path(isCut ? cross(alongLink(from, to, APART, 0.5)) : '', CROSS),
+  ];
+}

@@ -1,0 +1,103 @@
+// The sequence diagram of a picture or a poster, from the figure's start to the moment that is drawn.
+
+import { type FigureOptions, viewsIn } from '../../model/figure.js';
+import { endOf, hasReached } from '../../model/story.js';
+import { heightOf, layOut, type Strip } from '../../panels/sequence/layout.js';
+import { sequenceOf, traceOf } from '../../panels/sequence/rows.js';
+import { describeRows, excerpt, MAX_ROWS, type Sequence } from '../../panels/sequence/sequence.js';
+import type { Trace } from '../../panels/sequence/trace.js';
+import { wordsOf } from '../../panels/sequence/words.js';
+import type { RecordProgress } from '../../recorded/record.js';
+import type { PictureProblem } from '../picture/picture-problems.js';
+import { sentences } from './alternative.js';
+import { type Block, column } from './blocks.js';
+import { LIGHT } from './colours.js';
+import { svgOf } from './svg.js';
+import type { Scene } from './view.js';
+
+/** A poster has one SVG for this many rows, because a printed page can end only between two of them. */
+const ROWS_PER_PART = 6;
+/** A poster is laid out for the narrowest figure of each kind, and poster-sequence.css shows one of the two. */
+const POSTER_WIDTHS = { narrow: 300, wide: 530 };
+const COMPARED_WIDTH = 260;
+
+export const hasSequence = ({ show }: FigureOptions): boolean => viewsIn(show).includes('sequence');
+
+/** The caption of the moment itself is left to the view `caption`, if the figure has that. */
+function wholeSequence(scene: Scene, { show }: FigureOptions, trace = traceOf(scene)): Sequence {
+  const { step, timeMs } = scene.run.frame().header;
+  const reached = scene.story?.stops.filter((stop) => hasReached({ step, timeMs }, stop)) ?? [];
+  const isBelow = viewsIn(show).includes('caption') && reached.at(-1)?.step === step;
+  const whole = sequenceOf(trace.readTo(step), isBelow ? reached.slice(0, -1) : reached, scene);
+  if (!scene.isPanel) return whole;
+  // Earlier panels have the rows up to the previous caption.
+  const first = whole.rows.findLastIndex(({ kind }) => kind === 'caption') + 1;
+  return { columns: excerpt(whole, first, first, scene.t).columns, rows: whole.rows.slice(first) };
+}
+
+export type OnProgress = (progress: RecordProgress) => void;
+
+/** Returns a function that gives a scene its diagram. It reads each run once, if it gets the run's scenes in their order. */
+export function sequenceReader(figure: FigureOptions, onProgress?: OnProgress): (scene: Scene, run: number) => Scene {
+  const traces: Trace[] = [];
+  return (scene, run) => {
+    if (!hasSequence(figure)) return scene;
+    const { step, headStep: steps, servers } = scene.run.frame().header;
+    const known = traces[run];
+    const trace = known && known.step <= step ? known : traceOf(scene);
+    traces[run] = trace;
+    while (trace.step < step) {
+      trace.readTo(trace.step + 1);
+      onProgress?.({ step: trace.step, steps, servers });
+    }
+    return { ...scene, sequence: wholeSequence(scene, figure, trace) };
+  };
+}
+
+function partsOf(whole: Sequence, width: number, { t }: Scene): [header: Block, ...body: Block[]] {
+  const sequence = excerpt(whole, Math.max(0, whole.rows.length - MAX_ROWS), whole.rows.length, t);
+  const layout = layOut(sequence, width, LIGHT, t);
+  const block = (strip: Strip): Block => ({ ...strip, width: layout.width, alternative: '' });
+  const words = wordsOf(t);
+  const title = words.about(words.title, words.list(sequence.columns.map(({ name }) => name)));
+  const phrases = describeRows(sequence, t);
+  const body: Block[] = [];
+  for (let first = 0; first < phrases.length; first += ROWS_PER_PART) {
+    const end = first + ROWS_PER_PART;
+    body.push({
+      ...column(layout.rows.slice(first, end).map(block), 0),
+      alternative: sentences(phrases.slice(first, end), t),
+    });
+  }
+  return [{ ...block(layout.header), alternative: sentences([title], t) }, ...body];
+}
+
+export const drawSequence = (scene: Scene, figure: FigureOptions, width: number): Block =>
+  column(partsOf(scene.sequence ?? wholeSequence(scene, figure), width, scene), 0);
+
+/** What to tell the author if a diagram is cut. */
+export function sequenceWarnings(scenes: Scene[]): PictureProblem[] {
+  const total = Math.max(...scenes.map(({ sequence }) => sequence?.rows.length ?? 0));
+  return total > MAX_ROWS ? [{ kind: 'tooManyRows', drawn: MAX_ROWS, total }] : [];
+}
+
+/** The HTML of a poster's diagram. It is not scaled to fit, but scrolls below its header as the figure does. */
+export function sequencePoster(scene: Scene, figure: FigureOptions): string {
+  const whole = wholeSequence(scene, figure);
+  const widths = figure.compare ? { compared: COMPARED_WIDTH } : POSTER_WIDTHS;
+  const layouts = Object.entries(widths).map(([name, width]) => {
+    const [header, ...body] = partsOf(whole, width, scene);
+    const rows = body.length > 0 ? `<span><span>${body.map((part) => svgOf(part)).join('')}</span></span>` : '';
+    return `<span class="raft-${name}">${svgOf(header)}${rows}</span>`;
+  });
+  return `<span class="raft-sequence">${layouts.join('')}</span>`;
+}
+
+/** The height of the playing figure's whole diagram in a column of text. */
+export function sequenceHeight(scene: Scene): number {
+  const { run, story, t } = scene;
+  const trace = traceOf(scene).readTo(story ? endOf(story).step : run.frame().header.headStep);
+  const sequence = excerpt(sequenceOf(trace, story?.stops ?? [], scene), 0, MAX_ROWS, t);
+  const { header, rows } = layOut(sequence, POSTER_WIDTHS.wide, LIGHT, t);
+  return heightOf([header, ...rows]);
+}

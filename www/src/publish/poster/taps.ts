@@ -1,0 +1,25 @@
+// The targets of a poster that takes taps. They keep a tap as the focus, which needs no script; element/early-tap.ts reads it.
+
+import { MIN_DISTANCE, type Point } from '../../panels/stage/geometry.js';
+import { type Mark, n, path } from '../../ui/figure/marks.js';
+import { at } from './ring/ring-part.js';
+
+/** It draws nothing, and is moved with the marks of its server. */
+type Target = Mark & { server: number; radius: number };
+
+export const tapTarget = (server: number, center: Point, radius: number): Target => ({
+  ...path('', { matrix: at(center) }),
+  server,
+  radius: Math.min(radius + 8, MIN_DISTANCE / 2),
+});
+
+/** Adds the targets among `marks` to the SVG of those marks. They are no Tab stops, and are hidden from screen readers. */
+export function withTapTargets(svg: string, marks: Mark[]): string {
+  const circles = marks
+    .filter((mark): mark is Target => 'server' in mark)
+    .map(
+      ({ server, radius, matrix: [, , , , x, y] }) =>
+        `<circle data-tap="${server}" tabindex="-1" aria-hidden="true" cx="${n(x)}" cy="${n(y)}" r="${radius}" fill="none"/>`,
+    );
+  return svg.replace(/<\/svg>$/, `${circles.join('')}$&`);
+}

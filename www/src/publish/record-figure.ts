@@ -1,0 +1,97 @@
+// Records a figure for the attribute `recorded`. It works in Node and in a page.
+
+import { type Attributes, figureOf, sourceOf } from '../element/attributes.js';
+import { can } from '../engine/run.js';
+import { checkAllow } from '../model/allow.js';
+import { displayOf } from '../model/display.js';
+import type { FigureOptions } from '../model/figure.js';
+import { checkPlayable } from '../moves/check.js';
+import { type FigureData, sourceKey } from '../recorded/figure-file.js';
+import { MAX_LENGTH, MAX_STEPS } from '../recorded/format.js';
+import { recordedError } from '../recorded/reasons.js';
+import { type RecordOptions, record } from '../recorded/record.js';
+import { openSource, type Source } from '../state/source.js';
+import { runAhead } from '../state/story/story.js';
+import { optionsIn } from '../text-form/options.js';
+
+export { toDataUrl } from '../recorded/figure-file.js';
+
+export type FigureAttributes = Readonly<Record<string, string | undefined>>;
+
+export interface RecordFigureOptions {
+  /** `false` leaves out the events and the RPCs' fields that only `diagram`, `sequence` and the highlight `quorums` need, unless the figure shows one of those. */
+  allEvents?: boolean;
+  /** A run with more steps is refused as `tooLarge`. Default: 200,000. */
+  maxSteps?: number | undefined;
+  /** A comparison reports its two runs in turn. */
+  onProgress?: RecordOptions['onProgress'];
+  /** The text of the file that the attribute `src` names, which is then not downloaded. */
+  srcText?: string | undefined;
+}
+
+/**
+ * Returns the text of the recorded run of the figure with these attributes, such as `{ scenario: 'figure-8', compare: '' }`.
+ * `source` is the text form, JSON or a link. Its option lines count, and an attribute wins over them, as in the element.
+ *
+ * @throws {RaftError} Whatever the element would report for these attributes.
+ */
+export async function recordFigure(
+  attributes: FigureAttributes,
+  { allEvents = true, maxSteps = MAX_STEPS, onProgress, srcText }: RecordFigureOptions = {},
+): Promise<string> {
+  const { source, figure, read } = readFigure(attributes, srcText);
+  const needsEvents = allEvents || /diagram|sequence|quorums/.test(`${figure.show} ${read('highlight')}`);
+  const settings = { allEvents: needsEvents, maxSteps, onProgress };
+  const withoutRule = figure.compare
+    ? JSON.parse(await recordRun({ ...source, rule: 'off' }, figure, settings))
+    : undefined;
+  return recordRun(source, figure, settings, withoutRule);
+}
+
+/** Reads attributes and option lines as the element does. `srcText` is the text of the file that `src` names. */
+export function readFigure(
+  attributes: FigureAttributes,
+  srcText?: string,
+): { source: Source; figure: FigureOptions; read: (name: string) => string | null } {
+  const options = optionsIn(attributes.source ?? '');
+  const read = (name: string) => attributes[name] ?? options[name] ?? null;
+  checkAllow(read);
+  const element: Attributes = {
+    getAttribute: (name) => (name === 'controls' && read(name) !== 'mini' ? null : read(name)),
+    hasAttribute: (name) => read(name) !== null,
+    querySelector: () => null,
+  };
+  return { source: sourceOf(element, srcText), figure: figureOf(element) as FigureOptions, read };
+}
+
+async function recordRun(
+  source: Source,
+  figure: FigureOptions,
+  { allEvents, maxSteps, onProgress }: RecordFigureOptions & { allEvents: boolean; maxSteps: number },
+  withoutRule?: object,
+) {
+  const run = await openSource(source);
+  try {
+    if (!can(run, 'cluster')) throw recordedError('onlyRaftRecorded', {});
+    if (figure.allow !== null) checkPlayable(run);
+    const { step } = run.frame().header;
+    const moments = runAhead(run, figure)?.moments ?? [];
+    if (run.frame().header.headStep > maxSteps)
+      throw recordedError('recordedRunTooLarge', { characters: MAX_LENGTH, steps: maxSteps });
+    const { scenario: _, ...recording } = JSON.parse(run.save());
+    const key = sourceKey({ ...source, text: source.text ?? source.script ?? source.src });
+    const data: FigureData = { source: key, recording: { ...recording, step }, ...(withoutRule && { withoutRule }) };
+    const display = displayOf(run);
+    const showsQuorums = JSON.stringify([moments.map(({ highlight }) => highlight), display]).includes('quorums');
+    return record(run, {
+      moments,
+      allEvents: allEvents || showsQuorums,
+      details: allEvents,
+      display,
+      figure: data,
+      onProgress,
+    });
+  } finally {
+    run.dispose();
+  }
+}
