@@ -1,4 +1,4 @@
-//! Reading an object whose shape `www/src/node/checks.ts` has checked.
+//! Reading an object whose shape `www/src/engine/node/checks.ts` has checked.
 //!
 //! Deserialising with serde would add tens of kilobytes to the module, much of it to format floats in error messages.
 

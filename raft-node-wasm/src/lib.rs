@@ -1,7 +1,7 @@
 //! One [`raft_core::Node`] for JavaScript: the module behind `raft-playground/node`.
 //!
-//! Values cross the boundary as plain objects. `www/src/node/checks.ts` checks the shape of each
-//! argument first, and `www/src/node/types.ts` documents it. All numbers are `f64` here, as they are in JavaScript.
+//! Values cross the boundary as plain objects. `www/src/engine/node/checks.ts` checks the shape of each
+//! argument first, and `www/src/engine/node/types.ts` documents it. All numbers are `f64` here, as they are in JavaScript.
 
 mod error;
 mod fields;

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { attach, type ClusterState, type RaftEvent } from './devtools.js';
-import { Instance } from './engine/instance.js';
+import { Instance } from './engine/loading/instance.js';
 import { Cluster } from './engine.js';
 
 const info = vi.fn();

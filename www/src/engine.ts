@@ -1,8 +1,8 @@
 // Headless clusters, for a page, a worker or Node.
 
-export { MESSAGE_KINDS } from './catalog/names.js';
-export type { EventData, Fact, ReadBlock, Refusal } from './catalog/types.js';
 export { MAX_SERVERS } from './engine/arguments.js';
+export { MESSAGE_KINDS } from './engine/catalog/names.js';
+export type { EventData, Fact, ReadBlock, Refusal } from './engine/catalog/types.js';
 export { Client, type Consistency } from './engine/client.js';
 export {
   Cluster,
@@ -12,7 +12,7 @@ export {
   type EventQuery,
 } from './engine/cluster.js';
 export { type PanicDetails, RaftError, type RecordedCall } from './engine/error.js';
-export { EXPORT_FORMATS, type ExportFormat } from './engine/export.js';
+export { EXPORT_FORMATS, type ExportFormat } from './engine/formats/export.js';
 export {
   Frame,
   type FrameHeader,
@@ -25,8 +25,8 @@ export {
   STATUS,
   TIMER,
 } from './engine/frame.js';
-export type { EngineSource } from './engine/instance.js';
-export { completeEngine, isEngineComplete, type WasmSource } from './engine/module.js';
+export type { EngineSource } from './engine/loading/instance.js';
+export { completeEngine, isEngineComplete, type WasmSource } from './engine/loading/module.js';
 export type { ActOutcome } from './engine/outcome.js';
 export type { BranchRef, EventRef, MessageRef, ServerRef } from './engine/references.js';
 export type {

@@ -1,5 +1,5 @@
 // `raft-playground/node`: one Raft node for the caller's own clock, transport and storage. See docs/node.md.
 
 export { RaftError } from './engine/error.js';
-export { RaftNode } from './node/raft-node.js';
-export type * from './node/types.js';
+export { RaftNode } from './engine/node/raft-node.js';
+export type * from './engine/node/types.js';

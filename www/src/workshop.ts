@@ -1,8 +1,21 @@
 import { RaftError } from './engine/error.js';
-import type { ExportFormat } from './engine/export.js';
 import { errorFrom } from './engine/failure.js';
-import { refetch, type WasmSource, workshopModule } from './engine/module.js';
+import type { ExportFormat } from './engine/formats/export.js';
+import { refetch, type WasmSource, workshopModule } from './engine/loading/module.js';
 import { engineError } from './engine/reasons.js';
+import { type Connection, connect } from './engine/worker/connection.js';
+import { type LogsAnalysis, withMixedTerms } from './engine/worker/mixed-terms.js';
+import type {
+  CheckProgress,
+  Exploration,
+  PlayProgress,
+  Reply,
+  SweepProgress,
+  SweepSummary,
+  TaskName,
+  Tasks,
+} from './engine/worker/protocol.js';
+import * as shapes from './engine/worker/shapes.js';
 import type {
   Diagnosis,
   ExplorerConfig,
@@ -21,24 +34,22 @@ import type {
   ShrunkFailure,
   Style,
 } from './generated/workshop-glue.js';
-import { type Connection, connect } from './worker/connection.js';
-import { type LogsAnalysis, withMixedTerms } from './worker/mixed-terms.js';
-import type {
+
+export { LEVELS } from './engine/catalog/names.js';
+export { RaftError } from './engine/error.js';
+export { EXPORT_FORMATS, type ExportFormat } from './engine/formats/export.js';
+export type { WasmSource } from './engine/loading/module.js';
+export type { LogsAnalysis, LogsWarning, LogsWarningReason } from './engine/worker/mixed-terms.js';
+export type {
   CheckProgress,
+  CheckProgress as JudgeProgress,
   Exploration,
   PlayProgress,
-  Reply,
   SweepProgress,
+  SweepResult,
   SweepSummary,
-  TaskName,
-  Tasks,
-} from './worker/protocol.js';
-import * as shapes from './worker/shapes.js';
-
-export { LEVELS } from './catalog/names.js';
-export { RaftError } from './engine/error.js';
-export { EXPORT_FORMATS, type ExportFormat } from './engine/export.js';
-export type { WasmSource } from './engine/module.js';
+} from './engine/worker/protocol.js';
+export { MODELS, STYLES } from './engine/worker/shapes.js';
 export type {
   Bounds,
   Candidacy,
@@ -77,17 +88,6 @@ export type {
   UndecidedReason,
   VoteReason,
 } from './generated/workshop-glue.js';
-export type { LogsAnalysis, LogsWarning, LogsWarningReason } from './worker/mixed-terms.js';
-export type {
-  CheckProgress,
-  CheckProgress as JudgeProgress,
-  Exploration,
-  PlayProgress,
-  SweepProgress,
-  SweepResult,
-  SweepSummary,
-} from './worker/protocol.js';
-export { MODELS, STYLES } from './worker/shapes.js';
 
 /** Options that every task takes. */
 export interface Hooks<Progress = never> {

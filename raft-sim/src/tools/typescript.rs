@@ -1,4 +1,4 @@
-//! Generates `www/src/catalog` from the tables of this crate: types, English templates and name lists.
+//! Generates `www/src/engine/catalog` from the tables of this crate: types, English templates and name lists.
 
 #[path = "../../../raft-node-wasm/src/names.rs"]
 mod node;
@@ -19,7 +19,7 @@ const COMMAND: &str = "UPDATE_SCHEMAS=1 cargo test -p raft-sim --lib typescript"
 /// Goal: the files in the repository are the ones that follow from the tables.
 #[test]
 fn the_generated_typescript_is_up_to_date() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../www/src/catalog");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../www/src/engine/catalog");
     for (name, body) in [("types.ts", types()), ("english.ts", english()), ("names.ts", names())] {
         let text = format!("// Generated from raft-sim; do not edit. To regenerate: {COMMAND}\n\n{body}");
         let path = folder.join(name);
@@ -32,7 +32,7 @@ fn the_generated_typescript_is_up_to_date() {
 
 fn types() -> String {
     let mut out =
-        String::from("import type { Action, KindName, OperationView, RoleName } from '../generated/glue.js';\n");
+        String::from("import type { Action, KindName, OperationView, RoleName } from '../../generated/glue.js';\n");
     for Table { name, shape, doc, rows } in CATALOG.iter().filter(|table| table.shape != Shape::Sentences) {
         _ = writeln!(out, "\n/** {} */", doc.trim());
         let members = |member: fn(&Row) -> String| rows.iter().map(member).collect::<Vec<_>>();

@@ -26,14 +26,15 @@ export async function bundleTool(entry) {
 }
 
 /**
- * Runs a bundle from beside the wasm modules, where the engine looks for them, and resolves to its exports.
+ * Runs a bundle from beside the wasm modules, and resolves to its exports.
  *
  * @param {{ name: string, code: string }} bundle
  */
 export async function importBundle({ name, code }) {
   const file = join(generated, `${name}-${process.pid}-${threadId}.mjs`);
   mkdirSync(generated, { recursive: true });
-  writeFileSync(file, code);
+  // Each module names the wasm relative to its own folder.
+  writeFileSync(file, code.replace(/(?:\.\.\/)+generated\/(?=raft_)/g, './'));
   try {
     return await import(pathToFileURL(file).href);
   } finally {

@@ -7,7 +7,11 @@ const RUST = /\.(rs|snap)$|(^|\/)(Cargo\.(toml|lock)|clippy\.toml|rustfmt\.toml)
 const CODE = /\.(ts|m?js|json)$/;
 
 /** Vitest follows only imports, so it does not know that these tests read the engine or the manual. */
-const ENGINE_TESTS = ['www/src/engine.test.ts', 'www/src/glue.test.ts', 'www/src/node.test.ts'];
+const ENGINE_TESTS = [
+  'www/src/engine/engine.test.ts',
+  'www/src/engine/glue.test.ts',
+  'www/src/engine/node/node.test.ts',
+];
 const MANUAL_TESTS = ['tools/scripts/docs/docs.test.ts'];
 
 /**

@@ -1,7 +1,7 @@
 // The address of build.html: `#stage=2`, or `#v1:…&stage=2` with code. `?trials=50` sets the number of random trials.
 
 import type { Stage } from '../../src/course/grader/types.js';
-import { decodeLink, encodeLink } from '../../src/engine/link.js';
+import { decodeLink, encodeLink } from '../../src/engine/formats/link.js';
 
 export const STAGES: readonly Stage[] = [1, 2, 3, 4];
 const DEFAULT_TRIALS = 1000;

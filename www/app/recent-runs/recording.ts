@@ -1,6 +1,6 @@
 // Reads the actions of a stored run without replaying it.
 
-import type { Packed, RecordedAction } from '../../src/engine/transcript.js';
+import type { Packed, RecordedAction } from '../../src/engine/formats/transcript.js';
 import type { Scenario } from '../../src/model/index.js';
 import type { StoredRun } from '../../src/state/session/session.js';
 import type { Done } from '../../src/state/undo-stack.js';

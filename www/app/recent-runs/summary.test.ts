@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RecordedAction } from '../../src/engine/transcript.js';
+import type { RecordedAction } from '../../src/engine/formats/transcript.js';
 import { countActions, describeRun, type Summary } from './summary.js';
 
 const actions = (...texts: string[]): RecordedAction[] =>

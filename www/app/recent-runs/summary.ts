@@ -1,6 +1,6 @@
 // What the list says about a run. It is stored apart from the run, so that listing reads no run.
 
-import type { RecordedAction } from '../../src/engine/transcript.js';
+import type { RecordedAction } from '../../src/engine/formats/transcript.js';
 import type { Cluster } from '../../src/engine.js';
 import type { Language } from '../../src/i18n/index.js';
 import type { Scenario, Words } from '../../src/model/index.js';

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
 import { linksOf } from '../../../tools/scripts/docs/source.mjs';
 import * as build from '../../src/build.js';
-import { INVARIANTS } from '../../src/catalog/names.js';
+import { INVARIANTS } from '../../src/engine/catalog/names.js';
 import * as engine from '../../src/engine.js';
 import { faults } from '../support/axe.js';
 import { useSite } from '../support/harness.js';

@@ -1,6 +1,6 @@
 // A browser's console shows a result as `[RaftEvent, RaftEvent, …]`, so one printed line says what happened.
 
-import type { EventData } from '../catalog/types.js';
+import type { EventData } from '../engine/catalog/types.js';
 import type { Action, Cluster } from '../engine.js';
 import { en } from '../i18n/en/index.js';
 import { bracketOf } from '../model/move-notes.js';

@@ -1,7 +1,7 @@
 // Downloads the debug build of the engine.
 
 import { RaftError } from '../engine/error.js';
-import { loadFailure, readFile } from '../engine/load.js';
+import { loadFailure, readFile } from '../engine/loading/load.js';
 import { engineError } from '../engine/reasons.js';
 import { type VariableTable, variableTable } from './reader/table.js';
 import { splitDebugSections, withSourceMap } from './wasm-sections.js';

@@ -1,7 +1,7 @@
 // Sets up an instance of the debug engine directly before the step of an event. The run itself is only read.
 
-import { arriving } from '../engine/load.js';
-import { replay } from '../engine/replay.js';
+import { replay } from '../engine/formats/replay.js';
+import { arriving } from '../engine/loading/load.js';
 import { type EventView, RaftError } from '../engine.js';
 import type { Glue, Simulation } from '../generated/glue.js';
 import { type DebugModules, debugModules } from './debug-module.js';

@@ -3,7 +3,7 @@
 // The page keeps its own engine, because seeking and drawing also run code of raft-core and would hit breakpoints.
 
 import { isErrorShape } from '../engine/error.js';
-import { arriving } from '../engine/load.js';
+import { arriving } from '../engine/loading/load.js';
 import { type Action, type Cluster, type EventView, RaftError } from '../engine.js';
 import type { Simulation } from '../generated/glue.js';
 import { debugModules } from './debug-module.js';

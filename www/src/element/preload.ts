@@ -37,7 +37,7 @@ function preloadEngine(element: Element, isChinese: boolean): void {
   // A file may be a recorded run, which needs no engine.
   if (script === undefined && src !== null && !isLink) return;
   void Promise.allSettled([
-    import('../engine/module.js').then(({ completeEngine }) => completeEngine()),
+    import('../engine/loading/module.js').then(({ completeEngine }) => completeEngine()),
     isChinese && import('../i18n/zh/index.js'),
     isLink && import('../state/link-text.js'),
     !isLink && script !== undefined && !script.startsWith('{') && import('../text-form/index.js'),

@@ -19,20 +19,20 @@ import type {
 import { Acting } from './acting.js';
 import * as is from './arguments.js';
 import type { Failure } from './error.js';
-import type { ExportFormat } from './export.js';
+import type { ExportFormat } from './formats/export.js';
+import { decodeLink, encodeLink } from './formats/link.js';
+import { replay } from './formats/replay.js';
+import { textOf } from './formats/streams.js';
+import { type Outline, type Packed, type RecordedAction, Transcript } from './formats/transcript.js';
 import type { Frame } from './frame.js';
-import { type EngineSource, Instance } from './instance.js';
-import { decodeLink, encodeLink } from './link.js';
-import { arriving } from './module.js';
+import { type EngineSource, Instance } from './loading/instance.js';
+import { arriving } from './loading/module.js';
 import { type ActOutcome, outcomeOf } from './outcome.js';
 import { type BranchRef, branchId, type EventRef, eventId, type ServerRef, serverId } from './references.js';
-import { replay } from './replay.js';
 import type { Ability, RunState } from './run.js';
 import { seekAhead } from './seek-ahead.js';
 import * as shapes from './shapes.js';
-import { textOf } from './streams.js';
 import { tellEvents, tellMarker, tellMessage, tellServer, tellViolation } from './telling.js';
-import { type Outline, type Packed, type RecordedAction, Transcript } from './transcript.js';
 import type { EventView, Marker, MessageView, ServerView, ViolationView } from './views.js';
 import { EVENT_KINDS } from './views.js';
 

@@ -13,7 +13,7 @@ import type {
 import * as is from './arguments.js';
 import { isErrorShape } from './error.js';
 import { errorFrom } from './failure.js';
-import { arriving, instantiateOrRefetch, type WasmSource, workshopModule } from './module.js';
+import { arriving, instantiateOrRefetch, type WasmSource, workshopModule } from './loading/module.js';
 
 /**
  * A cluster of a baseline design (one that is not Raft), with a timeline. It has the parts of `Cluster` that apply to it.

@@ -1,8 +1,8 @@
 // Why an action did not have its effect. This is derived from the events that the action produced, so nothing more is
 // recorded and the trace hash does not depend on it.
 
-import type { IgnoreReason, LossReason, Refusal } from '../catalog/types.js';
 import type { Action, ActOutcome as Applied, Simulation } from '../generated/glue.js';
+import type { IgnoreReason, LossReason, Refusal } from './catalog/types.js';
 import { serverId } from './references.js';
 import type { EventKind, EventView } from './views.js';
 import { englishRefusal } from './wording/events.js';

@@ -1,6 +1,6 @@
-import { MESSAGE_KINDS, RULE_NAMES } from '../catalog/names.js';
 import type { Action, Condition, Glue, RuleName } from '../generated/glue.js';
 import * as is from './arguments.js';
+import { MESSAGE_KINDS, RULE_NAMES } from './catalog/names.js';
 import { isErrorShape, RaftError } from './error.js';
 import { errorFrom } from './failure.js';
 import { messageSelector, type ServerRef, serverId } from './references.js';

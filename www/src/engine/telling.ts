@@ -1,5 +1,5 @@
-import type { Fact, MessageData, ReadBlock, TransferBlock } from '../catalog/types.js';
 import type { EventRecord, MarkerRecord, MessageRecord, ServerRecord, ViolationRecord } from '../generated/glue.js';
+import type { Fact, MessageData, ReadBlock, TransferBlock } from './catalog/types.js';
 import type { CommitBlock, EventView, Happening, Marker, MessageView, ServerView, ViolationView } from './views.js';
 import { englishBlock, englishEvent, englishFact, englishMessage, englishViolation } from './wording/events.js';
 

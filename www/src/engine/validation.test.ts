@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { Cluster, type RaftError } from '../engine.js';
-import { document } from '../worker/shapes.js';
 import * as shapes from './shapes.js';
+import { document } from './worker/shapes.js';
 
 const create = (config: object = {}) => Cluster.create({ servers: 3, seed: 1, ...config });
 

@@ -1,9 +1,9 @@
 // What the engine reports, with the English sentences that the page adds.
 
 import './wording/catalog.js';
-import { ENGLISH } from '../catalog/english.js';
-import type { CommitReason, EventData, Fact, MessageData, ReadBlock, TransferBlock } from '../catalog/types.js';
 import type { EventRecord, MarkerRecord, MessageRecord, ServerRecord, ViolationRecord } from '../generated/glue.js';
+import { ENGLISH } from './catalog/english.js';
+import type { CommitReason, EventData, Fact, MessageData, ReadBlock, TransferBlock } from './catalog/types.js';
 
 /** Why a leader does not commit its next entry, and which voters have not acknowledged it. */
 export type CommitBlock = CommitReason & { missing: number[] };

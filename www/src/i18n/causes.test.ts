@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { INVARIANTS } from '../catalog/names.js';
+import { INVARIANTS } from '../engine/catalog/names.js';
 import { Cluster } from '../engine.js';
 import type { Action } from '../model/index.js';
 import { en } from './en/index.js';

@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { ENGLISH } from '../catalog/english.js';
+import { ENGLISH } from '../engine/catalog/english.js';
 import { englishAction, englishEvent, englishFact, englishRefusal } from '../engine/wording/events.js';
 import { type Action, Cluster, type EventView, type Fact, type Refusal, type ServerView } from '../engine.js';
 import { happened } from './en/events.js';

@@ -121,7 +121,7 @@ test('a moment of a baseline design takes back the actions, unless it is refused
 test('the panels for servers, logs, events, causes and the diagram load no engine', () => {
   const panels = ['stage', 'inspector', 'logs', 'events', 'why', 'diagram'];
   const files = new Set(panels.map((name) => pathToFileURL(sourceOf(`panels/${name}/panel`)).href));
-  const loader = pathToFileURL(sourceOf('engine/load')).href;
+  const loader = pathToFileURL(sourceOf('engine/loading/load')).href;
   for (const file of files) {
     const imports = readFileSync(new URL(file), 'utf8').matchAll(
       /^(?:import|export) (?!type )[^;]*?'(\.[^']*)\.js';/gm,

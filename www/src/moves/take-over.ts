@@ -1,7 +1,7 @@
 // Gives the reader a cluster of their own, at the moment that a figure shows.
 
+import type { RecordedAction } from '../engine/formats/transcript.js';
 import { can, type Run } from '../engine/run.js';
-import type { RecordedAction } from '../engine/transcript.js';
 import { Cluster } from '../engine.js';
 import { displayOf, withDisplay } from '../model/display.js';
 import type { Position } from '../model/story.js';

@@ -1,6 +1,6 @@
 // Defines a user's move, and the cluster just before it.
 
-import type { Refusal } from '../catalog/types.js';
+import type { Refusal } from '../engine/catalog/types.js';
 import type { Run } from '../engine/run.js';
 import type { Configuration } from '../model/configurations.js';
 import type { Action, FrameServer } from '../model/index.js';

@@ -1,6 +1,6 @@
 // What a recorded run needs to stand in for the engine in a figure.
 
-import { encodeLink, GZIP_MAGIC, unpack } from '../engine/link.js';
+import { encodeLink, GZIP_MAGIC, unpack } from '../engine/formats/link.js';
 import { readText } from '../util/decode.js';
 import { hashOf } from '../util/hash.js';
 

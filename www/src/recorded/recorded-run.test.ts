@@ -52,7 +52,13 @@ test('the reader, the writer and the recorder import no wasm and no engine loade
       reached.add(posix.join(posix.dirname(file), path).replace(/\.js$/, '.ts'));
   }
   expect(reached).toContain(sourceOf('engine/frame'));
-  const engine = anyModule('engine', 'engine/cluster', 'engine/instance', 'engine/module', 'engine/load');
+  const engine = anyModule(
+    'engine',
+    'engine/cluster',
+    'engine/loading/instance',
+    'engine/loading/module',
+    'engine/loading/load',
+  );
   expect([...reached].filter((file) => engine.test(file) || file.includes('/generated/'))).toEqual([]);
 });
 

@@ -1,5 +1,5 @@
 import * as is from '../engine/arguments.js';
-import { encodeLink } from '../engine/link.js';
+import { encodeLink } from '../engine/formats/link.js';
 import type { Ability, Run, RunState } from '../engine/run.js';
 import { readDisplay, withDisplay } from '../model/display.js';
 import { parseHighlight } from '../model/highlight.js';

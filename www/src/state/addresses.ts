@@ -1,4 +1,4 @@
-import { MAX_HASH } from '../engine/link.js';
+import { MAX_HASH } from '../engine/formats/link.js';
 import type { Cluster } from '../engine.js';
 import type { PanelStrings } from '../i18n/index.js';
 import { displayOf, withDisplayLink } from '../model/display.js';

@@ -1,5 +1,5 @@
+import type { Packed, RecordedAction } from '../engine/formats/transcript.js';
 import { MAX_LINES } from '../engine/shapes.js';
-import type { Packed, RecordedAction } from '../engine/transcript.js';
 import type { Cluster } from '../engine.js';
 import type { Condition, Scenario, Words } from '../model/index.js';
 import type { BranchStep } from './undo-stack.js';

@@ -1,5 +1,5 @@
+import type { Packed } from '../engine/formats/transcript.js';
 import type { Run } from '../engine/run.js';
-import type { Packed } from '../engine/transcript.js';
 import type { BranchView, Cluster } from '../engine.js';
 import { pageError } from '../model/reasons.js';
 import { loadModule } from './failure.js';

@@ -1,5 +1,5 @@
-import { INVARIANTS } from '../catalog/names.js';
 import * as is from '../engine/arguments.js';
+import { INVARIANTS } from '../engine/catalog/names.js';
 import { can, type Run } from '../engine/run.js';
 import * as shapes from '../engine/shapes.js';
 import {

@@ -1,4 +1,4 @@
-import type { Packed } from '../engine/transcript.js';
+import type { Packed } from '../engine/formats/transcript.js';
 import type { CheckProgress, HistoryReport, Hooks, Workshop } from '../workshop.js';
 import { loadModule } from './failure.js';
 

@@ -1,4 +1,4 @@
-import { MAX_HASH } from '../engine/link.js';
+import { MAX_HASH } from '../engine/formats/link.js';
 
 /** HTML that embeds the element. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
 export function embedHtml(src: string, controls: 'full' | 'mini', home: URL | null): string {

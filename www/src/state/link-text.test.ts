@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
 import { testSample } from '../../testing/sample.js';
-import { decodeLink } from '../engine/link.js';
+import { decodeLink } from '../engine/formats/link.js';
 import { Cluster } from '../engine.js';
 import { LONG_LINK } from './addresses.js';
 import { linkToRun, recordingIn } from './link-text.js';

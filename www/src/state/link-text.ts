@@ -1,5 +1,5 @@
-import { decodeLink, encodeLink } from '../engine/link.js';
-import type { Packed } from '../engine/transcript.js';
+import { decodeLink, encodeLink } from '../engine/formats/link.js';
+import type { Packed } from '../engine/formats/transcript.js';
 import type { Scenario, ScriptStep } from '../model/index.js';
 import { scenarioJson, scenarioNames } from './scenarios.js';
 

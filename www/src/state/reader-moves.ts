@@ -2,7 +2,7 @@
 // loads, and discards them on a reset.
 
 import { signal } from '@preact/signals-core';
-import { completeEngine } from '../engine/module.js';
+import { completeEngine } from '../engine/loading/module.js';
 import type { Run } from '../engine/run.js';
 import { checkAllow, parseAllow } from '../model/allow.js';
 import type { FrameServer } from '../model/index.js';

@@ -1,6 +1,6 @@
 // Opens the source of an element that has the attribute `recorded`.
 
-import { decodeLink } from '../engine/link.js';
+import { decodeLink } from '../engine/formats/link.js';
 import { engineError } from '../engine/reasons.js';
 import type { Run } from '../engine/run.js';
 import { displayOf, withDisplay } from '../model/display.js';

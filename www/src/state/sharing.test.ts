@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decodeLink, encodeLink } from '../engine/link.js';
+import { decodeLink, encodeLink } from '../engine/formats/link.js';
 import type { Selection } from '../model/index.js';
 import { selectionIn, selectionText } from '../model/selection.js';
 import { detectKind, kindOf } from './file-kind.js';

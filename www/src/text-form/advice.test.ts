@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
-import { RULE_NAMES } from '../catalog/names.js';
+import { RULE_NAMES } from '../engine/catalog/names.js';
 import { failureOf } from '../engine/error.js';
 import { Cluster } from '../engine.js';
 import { chineseError } from '../i18n/zh/errors.js';

@@ -1,6 +1,6 @@
 // The words of the text form that can follow the start of a line.
 
-import { MESSAGE_KINDS } from '../catalog/names.js';
+import { MESSAGE_KINDS } from '../engine/catalog/names.js';
 import { ALLOW_WORDS } from '../model/allow.js';
 import { VIEWS } from '../model/figure.js';
 import { DETAILS, DRAWING_NAMES } from '../model/highlight.js';

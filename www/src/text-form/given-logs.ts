@@ -1,7 +1,7 @@
 // Compiles given logs to the history that leads to them (docs/logs.md).
 
 import type { RaftError } from '../engine/error.js';
-import { arriving } from '../engine/module.js';
+import { arriving } from '../engine/loading/module.js';
 import type { RuleName, ScriptStep } from '../engine.js';
 import type { Impossibility } from '../workshop.js';
 import { type Draft, range } from './draft.js';

@@ -1,4 +1,4 @@
-import { RULE_NAMES } from '../catalog/names.js';
+import { RULE_NAMES } from '../engine/catalog/names.js';
 import { type Arguments, type Failure, RaftError } from '../engine/error.js';
 import { withReason } from '../engine/failure.js';
 import { closestName } from '../engine/spelling.js';

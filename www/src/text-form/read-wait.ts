@@ -1,6 +1,6 @@
 // Reads `wait` lines, and the messages that they and other lines name.
 
-import { MESSAGE_KINDS } from '../catalog/names.js';
+import { MESSAGE_KINDS } from '../engine/catalog/names.js';
 import type { RoleName } from '../generated/glue.js';
 import type { Line } from './line.js';
 import type { Command, EntryStage, Messages } from './script.js';

@@ -80,9 +80,7 @@ const SOURCES: [what: string, paths: string[], filter: Filter][] = [
     'the type declarations',
     [
       ...files('www/src/', '.ts', false),
-      ...['www/src/catalog/', 'www/src/devtools/', 'www/src/engine/', 'www/src/node/', 'www/src/worker/'].flatMap(
-        (folder) => files(folder, '.ts'),
-      ),
+      ...['www/src/devtools/', 'www/src/engine/'].flatMap((folder) => files(folder, '.ts')),
       ...[
         'model/breakpoints',
         'model/index',

@@ -102,7 +102,7 @@ fn what_a_design_cannot_do_is_refused() {
     assert_eq!(timeline.world().state_hash(), before, "a refused action changes nothing");
 }
 
-/// Goal: a run of each design is pinned, and the compiled engine is held against the same file (`www/src/contrast.test.ts`).
+/// Goal: a run of each design is pinned, and the compiled engine is held against the same file (`www/src/engine/contrast.test.ts`).
 /// To pin them anew after a change of behaviour: `UPDATE_HASHES=1 cargo test -p raft-sim --test all pinned`.
 #[test]
 fn runs_are_pinned() {

@@ -1,4 +1,4 @@
-//! What the workshop of a page must find as well: `www/src/workshop.test.ts` reads the same numbers.
+//! What the workshop of a page must find as well: `www/src/engine/worker/workshop.test.ts` reads the same numbers.
 
 use std::path::Path;
 

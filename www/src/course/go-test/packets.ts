@@ -1,6 +1,6 @@
 // Turns the calls of a trace into requests and replies that are sent, and then delivered or lost.
 
-import type { LossReason, MessageData } from '../../catalog/types.js';
+import type { LossReason, MessageData } from '../../engine/catalog/types.js';
 import { type Line, unsigned } from './trace.js';
 
 export interface Packet {

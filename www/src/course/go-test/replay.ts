@@ -1,6 +1,6 @@
 // Replays a trace, and derives the steps and events of a recorded run from it.
 
-import type { EventData } from '../../catalog/types.js';
+import type { EventData } from '../../engine/catalog/types.js';
 import type { Words } from '../../model/index.js';
 import type { GivenEvent } from '../../recorded/format.js';
 import type { GivenStep } from '../../recorded/writer.js';

@@ -1,6 +1,6 @@
 // Writes a trial as a recorded run, which the stage, the logs, the events and the diagram can show.
 
-import { INVARIANTS } from '../../catalog/names.js';
+import { INVARIANTS } from '../../engine/catalog/names.js';
 import type { GivenState } from '../../recorded/format.js';
 import { type GivenStep, RunWriter } from '../../recorded/writer.js';
 import { Events } from './events.js';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
-import { INVARIANTS } from '../../catalog/names.js';
+import { INVARIANTS } from '../../engine/catalog/names.js';
 import { describeAction } from './actions.js';
 import { DEBUG_URL, loadProgram } from './javascript/load.js';
 import { CODES, problem } from './problems.js';

@@ -1,6 +1,6 @@
 // The data of the grader: trials, scripted tests and results.
 
-import type { Fact } from '../../catalog/types.js';
+import type { Fact } from '../../engine/catalog/types.js';
 import type { RuleId } from '../../model/algorithm/rules.js';
 import type { Context, Entry, Message, Role, SavedState, Snapshot } from './interface.js';
 

@@ -1,7 +1,7 @@
 // The English sentences of events, actions and facts. Their text is in the catalog of raft-sim/src/model/wording.
 
-import type { Fact, MessageData, ReadBlock, Refusal, TransferBlock, ViolatedData } from '../../catalog/types.js';
 import type { Action } from '../../generated/glue.js';
+import type { Fact, MessageData, ReadBlock, Refusal, TransferBlock, ViolatedData } from '../catalog/types.js';
 import type { CommitBlock, Happening } from '../views.js';
 
 type Catalog = typeof import('./template.js');

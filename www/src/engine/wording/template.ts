@@ -1,6 +1,6 @@
 // Fills the templates of the English catalog, as raft-sim/src/model/wording/template.rs does for the command line.
 
-import { ENGLISH } from '../../catalog/english.js';
+import { ENGLISH } from '../catalog/english.js';
 import { exactMs, kebabCase, percent, serverList } from './notation.js';
 
 type Fields = Record<string, unknown>;

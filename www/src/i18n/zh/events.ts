@@ -9,7 +9,7 @@ import type {
   ReadBlock,
   TransferBlock,
   VoteDenial,
-} from '../../catalog/types.js';
+} from '../../engine/catalog/types.js';
 import type { CommitBlock, EventKind, Happening, StepDownCause } from '../../engine/views.js';
 import { givenSentence } from '../../engine/wording/events.js';
 import { chineseAction, compareAndSet } from './actions.js';

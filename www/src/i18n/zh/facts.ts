@@ -1,4 +1,4 @@
-import type { Fact, Facts } from '../../catalog/types.js';
+import type { Fact, Facts } from '../../engine/catalog/types.js';
 import { exactMs } from '../../engine/wording/notation.js';
 
 /** Describes one of the two facts of a violation in Chinese. */

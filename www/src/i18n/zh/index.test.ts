@@ -6,7 +6,7 @@ import { BAR_STRINGS } from '../../../app/bar-strings.mjs';
 import { en as siteEnglish } from '../../../app/en.js';
 import { CHAPTERS, titlesIn } from '../../../app/experiments.js';
 import { zh as site } from '../../../app/zh.js';
-import { INVARIANTS, METRIC_UNITS } from '../../catalog/names.js';
+import { INVARIANTS, METRIC_UNITS } from '../../engine/catalog/names.js';
 import { author as authorEn } from '../en/author.js';
 import { contrast as contrastEn } from '../en/contrast.js';
 import { en as common } from '../en/index.js';

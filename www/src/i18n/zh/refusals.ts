@@ -1,4 +1,4 @@
-import type { Refusal, Refusals } from '../../catalog/types.js';
+import type { Refusal, Refusals } from '../../engine/catalog/types.js';
 
 /** Why a request was refused, in Chinese. */
 export function chineseRefusal(reason: Refusal): string {

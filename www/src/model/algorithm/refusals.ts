@@ -1,6 +1,6 @@
 // Finds the line of raft-core that ignored a message or refused a request.
 
-import type { Refusal } from '../../catalog/types.js';
+import type { Refusal } from '../../engine/catalog/types.js';
 import type { Place } from './anchors.js';
 import type { EventOf, Handling } from './handling.js';
 

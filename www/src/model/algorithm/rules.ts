@@ -1,6 +1,6 @@
 // Raft's rules as the Algorithm panel lists them. This is a list of names: raft-core applies the rules.
 
-import type { IgnoreReason, Refusal } from '../../catalog/types.js';
+import type { IgnoreReason, Refusal } from '../../engine/catalog/types.js';
 import type { MessageKind } from '../../engine.js';
 import type { ExtraTimeoutCause } from '../extra-timeouts.js';
 import type { RuleName } from '../index.js';

@@ -1,5 +1,5 @@
 import lines from 'core-places:lines';
-import { arriving } from '../../engine/module.js';
+import { arriving } from '../../engine/loading/module.js';
 import type { Place } from './anchors.js';
 
 /** A line of raft-core. `file` is relative to the repository, and lines count from 1. */

@@ -1,6 +1,6 @@
 // Elections that are won or lost, and leaders that step down.
 
-import type { VoteDenial } from '../../catalog/types.js';
+import type { VoteDenial } from '../../engine/catalog/types.js';
 import type { Campaign, Emit, Handlers, Leaders, ReadEvent, StepDown } from './types.js';
 
 interface OpenCampaign {

@@ -1,4 +1,4 @@
-import type { EventData, Refusal, VoteDenial } from '../../catalog/types.js';
+import type { EventData, Refusal, VoteDenial } from '../../engine/catalog/types.js';
 import type { EventView, OperationView } from '../index.js';
 
 /** A fact about the past of a run. It never changes, and depends on nothing after its step. */

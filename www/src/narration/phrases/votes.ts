@@ -1,6 +1,6 @@
 // Why a vote is refused. A server “refuses” a vote, and “rejects” only entries.
 
-import type { VoteDenial } from '../../catalog/types.js';
+import type { VoteDenial } from '../../engine/catalog/types.js';
 import type { Language } from '../../util/language.js';
 import { z } from './chinese.js';
 

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { testSample } from '../../../testing/sample.js';
-import { RULE_NAMES } from '../../catalog/names.js';
-import type { EventData } from '../../catalog/types.js';
 import { Random } from '../../course/exercises/random.js';
+import { RULE_NAMES } from '../../engine/catalog/names.js';
+import type { EventData } from '../../engine/catalog/types.js';
 import { type Action, Cluster, type EventView, STATUS } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { withNames } from '../../i18n/named.js';

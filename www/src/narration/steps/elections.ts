@@ -1,6 +1,6 @@
 // Sentences about timeouts, votes and changes of role.
 
-import type { VoteDenial } from '../../catalog/types.js';
+import type { VoteDenial } from '../../engine/catalog/types.js';
 import { hasBit } from '../../model/configurations.js';
 import { isSpare } from '../../model/index.js';
 import { isCandidate } from '../../model/reach/connectivity.js';

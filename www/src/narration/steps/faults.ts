@@ -1,6 +1,6 @@
 // Sentences about crashes, pauses and lost messages.
 
-import type { LossReason } from '../../catalog/types.js';
+import type { LossReason } from '../../engine/catalog/types.js';
 import { messageNoun, type Phrase, say } from './phrases.js';
 import type { Step } from './step.js';
 

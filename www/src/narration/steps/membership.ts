@@ -1,6 +1,6 @@
 // Sentences about configurations.
 
-import type { Refusals } from '../../catalog/types.js';
+import type { Refusals } from '../../engine/catalog/types.js';
 import {
   type Configuration,
   configurationBefore,

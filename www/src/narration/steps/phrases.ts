@@ -1,6 +1,6 @@
 // The parts that sentences of several subjects share.
 
-import type { MessageData } from '../../catalog/types.js';
+import type { MessageData } from '../../engine/catalog/types.js';
 import { exactMs } from '../../engine/wording/notation.js';
 import type { VoterCount } from '../../model/majority.js';
 import type { Language } from '../../util/language.js';

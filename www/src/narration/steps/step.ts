@@ -1,6 +1,6 @@
 // The facts from which the sentence about one step is made.
 
-import type { EventData, MessageData } from '../../catalog/types.js';
+import type { EventData, MessageData } from '../../engine/catalog/types.js';
 import { ROLE } from '../../engine/frame.js';
 import type { Run, RunState } from '../../engine/run.js';
 import type { Strings } from '../../i18n/index.js';

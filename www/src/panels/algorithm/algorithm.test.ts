@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { readLesson } from '../../../../tools/scripts/site/lesson-files.mjs';
-import { RULE_NAMES } from '../../catalog/names.js';
 import { runsOf } from '../../course/lessons/check.js';
+import { RULE_NAMES } from '../../engine/catalog/names.js';
 import { Cluster, type EventView } from '../../engine.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import { explainStep } from '../../model/algorithm/explain.js';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { testSample } from '../../../testing/sample.js';
-import { RULE_NAMES } from '../../catalog/names.js';
+import { RULE_NAMES } from '../../engine/catalog/names.js';
 import { Cluster, type Scenario } from '../../engine.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import { explainStep } from '../../model/algorithm/explain.js';

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { INVARIANTS } from '../../catalog/names.js';
+import { INVARIANTS } from '../../engine/catalog/names.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import { type Bound, type BreakWhen, EVENT_GROUPS, type EventGroup } from '../../model/breakpoints.js';
 import { type Condition, KIND_NAMES, type MessageKind } from '../../model/index.js';

@@ -1,5 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import { INVARIANTS } from '../../catalog/names.js';
+import { INVARIANTS } from '../../engine/catalog/names.js';
 import { decimal } from '../../i18n/numbers.js';
 import type { ChaosForm, Trial } from '../../model/chaos.js';
 import { RESULTS, type Result, resultOf } from '../../model/diagnosis.js';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { INVARIANTS } from '../../catalog/names.js';
+import { INVARIANTS } from '../../engine/catalog/names.js';
 import { Cluster } from '../../engine.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import { RULE_LESSONS, resultOf } from '../../model/diagnosis.js';

@@ -1,7 +1,7 @@
 // The chart of states at each depth, and the list of what can be looked for.
 
 import { expect, test } from 'vitest';
-import { INVARIANTS } from '../../catalog/names.js';
+import { INVARIANTS } from '../../engine/catalog/names.js';
 import { bars, HEIGHT, labelEvery, peak } from './depths.js';
 import { SEARCHED } from './invariants.js';
 

@@ -1,6 +1,6 @@
 // The texts of arrows and notes.
 
-import type { MessageData } from '../../catalog/types.js';
+import type { MessageData } from '../../engine/catalog/types.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { namesIn } from '../../i18n/named.js';
 import { type GivenLogs, isGivenEntry, isInventedCommit } from '../../model/given-logs.js';

@@ -1,6 +1,6 @@
 // Reads what happens in a run, step by step. It compares the states of consecutive steps, so it needs no complete list of events.
 
-import type { MessageData } from '../../catalog/types.js';
+import type { MessageData } from '../../engine/catalog/types.js';
 import type { Run, RunState } from '../../engine/run.js';
 import { type Appearance, appearance, type EventView, isSpare, type OperationView } from '../../model/index.js';
 import { isStaleRead, recentOperations } from '../../model/requests.js';

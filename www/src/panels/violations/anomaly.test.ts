@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { INVARIANTS } from '../../catalog/names.js';
+import { INVARIANTS } from '../../engine/catalog/names.js';
 import { Cluster } from '../../engine.js';
 import { violations } from '../../i18n/en/violations.js';
 import type { OperationView } from '../../model/index.js';

@@ -2,7 +2,7 @@
 
 import { gunzipSync } from 'node:zlib';
 import { sourceOf } from '../../element/attributes.js';
-import { GZIP_MAGIC } from '../../engine/link.js';
+import { GZIP_MAGIC } from '../../engine/formats/link.js';
 import { DATA_URL, sourceKey } from '../../recorded/figure-file.js';
 import type { RecordedRun } from '../../recorded/recorded-run.js';
 import { hasOnlyOptions } from '../../text-form/options.js';

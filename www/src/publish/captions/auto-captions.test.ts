@@ -3,7 +3,7 @@ import { addressOf, choicesFor, figureOf, withCaptions } from '../../../app/embe
 import { openCluster } from '../../../testing/open-cluster.js';
 import { testSample } from '../../../testing/sample.js';
 import { Random } from '../../course/exercises/random.js';
-import { MAX_HASH } from '../../engine/link.js';
+import { MAX_HASH } from '../../engine/formats/link.js';
 import { type Action, type Cluster, STATUS } from '../../engine.js';
 import type { Language } from '../../i18n/index.js';
 import { leaderOf } from '../../model/index.js';

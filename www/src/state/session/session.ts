@@ -1,5 +1,5 @@
+import { type Packed, sizeOf } from '../../engine/formats/transcript.js';
 import { can, type Run } from '../../engine/run.js';
-import { type Packed, sizeOf } from '../../engine/transcript.js';
 import type { BreakWhen } from '../../model/breakpoints.js';
 import { type Display, displayOf } from '../../model/display.js';
 import type { Selection } from '../../model/index.js';

@@ -1,6 +1,6 @@
 // Committing and applying.
 
-import type { Fact } from '../../../catalog/types.js';
+import type { Fact } from '../../../engine/catalog/types.js';
 import { HARMS, type Pair } from '../symptoms/consequences.js';
 import { type N, OFFSET, OLD_SNAPSHOT, type S, type Wordings } from './wording.js';
 

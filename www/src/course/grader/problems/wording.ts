@@ -1,6 +1,6 @@
 // What the wordings share. The manual lists each code with its doc comment, under the first line of its file.
 
-import type { Fact } from '../../../catalog/types.js';
+import type { Fact } from '../../../engine/catalog/types.js';
 import type { RuleId } from '../../../model/algorithm/rules.js';
 import type { Pair } from '../symptoms/consequences.js';
 import type { Message } from '../types.js';

@@ -1,0 +1,413 @@
+// RaftNode, driven as a caller drives it.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import {
+  type Entry,
+  type Message,
+  type NodeOptions,
+  RaftError,
+  RaftNode,
+  type ReadResult,
+  type Write,
+} from '../../node.js';
+import { NODE_ERROR_CODES } from '../catalog/names.js';
+
+const read = (path: string) => readFileSync(new URL(`../../../../${path}`, import.meta.url), 'utf8');
+const text = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
+const viaJson = <T>(value: T): T => JSON.parse(JSON.stringify(value, (_, v) => (v instanceof Uint8Array ? [...v] : v)));
+
+interface Server {
+  node: RaftNode;
+  writes: Write[];
+  state: string;
+  reads: ReadResult[];
+}
+
+/** Three nodes led by S1. Every message and write goes through JSON. */
+class Group {
+  readonly servers = new Map<number, Server>();
+  readonly isolated = new Set<number>();
+  readonly delivered: Message[] = [];
+  #options: Partial<NodeOptions> = {};
+  #starts = 0;
+
+  static async create(options: Partial<NodeOptions> = {}): Promise<Group> {
+    const group = new Group();
+    group.#options = options;
+    for (const id of [1, 2, 3]) await group.start(id);
+    group.at(1).node.campaign();
+    group.settle();
+    return group;
+  }
+
+  at(id: number): Server {
+    return this.servers.get(id) ?? assert.fail(`no S${id}`);
+  }
+
+  /** Starts a node, or restarts it from its writes. */
+  async start(id: number): Promise<Server> {
+    const writes = this.servers.get(id)?.writes ?? [];
+    const node = await RaftNode.create({ id, voters: [1, 2, 3], seed: ++this.#starts, writes, ...this.#options });
+    this.servers.set(id, { node, writes, state: '', reads: [] });
+    return this.at(id);
+  }
+
+  heartbeat(id: number): void {
+    this.at(id).node.tick(50);
+    this.settle();
+  }
+
+  /** Keeps S1 leading for longer than it retains entries, so that it sends an isolated follower its snapshot. */
+  outwaitIsolated(): void {
+    for (let i = 0; i < 40; i++) this.heartbeat(1);
+  }
+
+  settle(): void {
+    while ([...this.servers.values()].filter((server) => this.#turn(server)).length > 0);
+  }
+
+  #turn(server: Server): boolean {
+    const { node } = server;
+    const ready = node.ready();
+    if (!ready) return false;
+    for (const message of ready.messages) {
+      if (this.isolated.has(message.from) || this.isolated.has(message.to)) continue;
+      this.delivered.push(message);
+      this.servers.get(message.to)?.node.step(viaJson(message));
+    }
+    if (ready.write) {
+      server.writes = [...(ready.write.snapshot ? [] : server.writes), viaJson(ready.write)];
+      node.persisted(ready.write.number);
+    }
+    if (ready.restore) {
+      server.state = text(ready.restore.data);
+      node.applied(ready.restore.lastIncludedIndex);
+    }
+    for (const entry of ready.committed) {
+      if (entry.type === 'command') server.state += text(entry.command);
+      node.applied(entry.index);
+    }
+    server.reads.push(...ready.reads);
+    return true;
+  }
+}
+
+describe('the examples', () => {
+  async function run(source: string): Promise<string[]> {
+    const lines: string[] = [];
+    const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
+    const program = AsyncFunction('RaftNode', 'assert', 'console', source.replace(/^import .*$/gm, ''));
+    await program(RaftNode, assert, { log: (line: string) => lines.push(line) });
+    return lines;
+  }
+
+  test('three nodes in one script apply the same commands', async () => {
+    const [leader, ...applied] = await run(read('docs/examples/three-nodes.mjs'));
+    expect(leader).toMatch(/^S[123] is the leader$/);
+    expect(applied).toEqual([1, 2, 3].map((id) => `S${id} applied: hello world`));
+  });
+
+  test('the docs name every error code', () => {
+    expect(NODE_ERROR_CODES).toContain('notLeader');
+    expect(NODE_ERROR_CODES.filter((code) => !read('docs/node.md').includes(`\`${code}\``))).toEqual([]);
+  });
+});
+
+describe('the protocol', () => {
+  test('a vote is sent only after it is persisted, and survives a restart', async () => {
+    const node = await RaftNode.create({ id: 1, voters: [1, 2, 3] });
+    const request = { to: 1, term: 1, lastLogIndex: 0, lastLogTerm: 0, leadershipTransfer: true };
+    node.step({ type: 'RequestVote', from: 2, ...request });
+    const { write, messages, events } = node.ready() ?? assert.fail();
+    assert(write);
+    expect(messages).toEqual([]);
+    expect(write).toEqual({ number: 1, currentTerm: 1, votedFor: 2, snapshot: null, firstIndex: 1, entries: [] });
+    expect(events).toContainEqual({ type: 'voteGranted', text: 'granted S2 a vote for term 1' });
+    expect(node.ready()).toBeNull();
+    node.persisted(write.number);
+    expect(node.ready()?.messages).toEqual([{ type: 'RequestVoteReply', from: 1, to: 2, term: 1, voteGranted: true }]);
+
+    const restarted = await RaftNode.create({ id: 1, voters: [1, 2, 3], writes: [write] });
+    restarted.step({ type: 'RequestVote', from: 3, ...request });
+    expect(restarted.ready()?.messages).toMatchObject([{ to: 3, voteGranted: false }]);
+  });
+
+  test('a deposed leader loses its uncommitted entry and its read, also after a restart', async () => {
+    const group = await Group.create();
+    group.isolated.add(1);
+    const lost = group.at(1).node.propose('lost');
+    const id = group.at(1).node.read();
+    group.at(3).node.tick(150);
+    group.at(2).node.tick(300);
+    group.settle();
+    const leader = group.at(2).node.status().leader ?? assert.fail();
+    group.at(leader).node.propose('kept');
+    group.settle();
+    group.isolated.clear();
+    group.heartbeat(leader);
+    expect(group.at(1).reads).toEqual([{ id, ok: false }]);
+    expect(group.at(1).state).toBe('kept');
+    const { node } = await group.start(1);
+    expect(node.log()).toEqual(group.at(leader).node.log());
+    expect(node.log(lost.index)[0]).toEqual({ index: lost.index, term: lost.term + 1, type: 'noOp' });
+  });
+
+  test('a follower catches up from a snapshot in chunks, and both restart from one write', async () => {
+    const group = await Group.create({ maxSnapshotChunkBytes: 4 });
+    group.isolated.add(3);
+    const { index } = group.at(1).node.propose('héllo, ');
+    group.at(1).node.propose(new TextEncoder().encode('world'));
+    group.settle();
+    group.outwaitIsolated();
+    group.at(1).node.compact(index, 'héllo, ');
+    group.settle();
+    group.isolated.clear();
+    group.heartbeat(1);
+    group.heartbeat(1);
+    expect(group.at(3).state).toBe('héllo, world');
+    expect(group.delivered).toContainEqual(expect.objectContaining({ type: 'InstallSnapshotReply', nextOffset: 4 }));
+    expect(group.at(1).writes).toHaveLength(1);
+    for (const id of [1, 3]) {
+      const { node } = await group.start(id);
+      expect(text(node.ready()?.restore?.data ?? assert.fail())).toBe('héllo, ');
+      expect(node.log()).toMatchObject([{ index: index + 1, type: 'command' }]);
+      expect(node.log(99)).toEqual([]);
+    }
+  });
+
+  test('a leader retains compacted entries for a follower until they are discarded', async () => {
+    const group = await Group.create();
+    const { node } = group.at(1);
+    group.isolated.add(3);
+    const { index } = node.propose('a');
+    group.settle();
+    node.compact(index, 'a');
+    expect(node.status()).toMatchObject({ firstLogIndex: index + 1, firstRetainedIndex: index });
+    node.discardRetainedEntries();
+    expect(node.status().firstRetainedIndex).toBe(index + 1);
+  });
+
+  test('the leader reports a follower that has lost its storage', async () => {
+    const group = await Group.create();
+    group.at(3).writes = [];
+    await group.start(3);
+    for (let i = 0; i < 3; i++) group.heartbeat(1);
+    expect(
+      group
+        .at(1)
+        .node.status()
+        .progress.map(({ hasLostEntries }) => hasLostEntries),
+    ).toEqual([false, true]);
+  });
+
+  test('joint consensus replaces a voter', async () => {
+    const group = await Group.create();
+    const { node } = group.at(1);
+    await group.start(4);
+    node.changeMembership({ type: 'addLearner', id: 4 });
+    group.settle();
+    node.changeMembership({ type: 'replace', voters: [4, 2, 1], learners: [3] });
+    const joint = { voters: [1, 2, 4], learners: [], votersOutgoing: [1, 2, 3], learnersNext: [3] };
+    expect(node.status().configuration).toEqual(joint);
+    group.settle();
+    const after = { voters: [1, 2, 4], learners: [3], votersOutgoing: [], learnersNext: [] };
+    expect((await group.start(4)).node.status().configuration).toEqual(after);
+    node.changeMembership({ type: 'demote', id: 2 });
+    group.settle();
+    node.changeMembership({ type: 'remove', id: 3 });
+    expect(node.status().configuration).toMatchObject({ voters: [1, 4], learners: [2] });
+  });
+
+  test('a lease read needs no message', async () => {
+    const group = await Group.create({ leaseDriftPermille: 10 });
+    group.heartbeat(1);
+    const id = group.at(1).node.read({ lease: true });
+    expect(group.at(1).node.ready()).toMatchObject({ messages: [], reads: [{ id, ok: true, readIndex: 1 }] });
+  });
+
+  test('a seed fixes the timeouts, and without one they are random', async () => {
+    const timeout = async (options: Partial<NodeOptions>) =>
+      (await RaftNode.create({ id: 1, voters: [1], electionTimeoutMax: 1e6, ...options })).status().ticksUntilTimeout;
+    expect(await timeout({ seed: 7 })).toBe(await timeout({ seed: 7 }));
+    expect(new Set(await Promise.all([{}, {}, {}, {}].map(timeout))).size).toBeGreaterThan(1);
+  });
+
+  test('a very long tick produces a bounded amount of work', async () => {
+    const { node } = (await Group.create()).at(1);
+    node.tick(Number.MAX_SAFE_INTEGER);
+    expect(node.ready()?.messages.length).toBeLessThan(100);
+    expect(node.status().role).not.toBe('leader');
+  });
+});
+
+describe('bad input', () => {
+  const WRONG = [null, -1, 0.5, Number.NaN, 2 ** 53, 1n, Symbol('x'), () => 1, [[]], { x: 1 }] as never[];
+
+  function expectRefusal(node: RaftNode, code: string, call: () => unknown): void {
+    const before = [node.status(), node.log()];
+    assert.throws(call, (error) => error instanceof RaftError && error.code === code);
+    expect([node.status(), node.log(), node.ready()]).toEqual([...before, null]);
+  }
+
+  test('a wrong argument changes nothing', async () => {
+    const { node } = (await Group.create()).at(1);
+    const methods = [
+      'tick',
+      'step',
+      'propose',
+      'read',
+      'changeMembership',
+      'transferLeadership',
+      'persisted',
+      'applied',
+      'log',
+    ] as const;
+    for (const wrong of WRONG) {
+      for (const method of methods) expectRefusal(node, 'invalidArgument', () => node[method](wrong));
+      expectRefusal(node, 'invalidArgument', () => node.compact(wrong, ''));
+      expectRefusal(node, 'invalidArgument', () => node.compact(1, wrong));
+    }
+    expectRefusal(node, 'invalidArgument', () => node.persisted(99));
+    expectRefusal(node, 'invalidArgument', () => node.applied(99));
+  });
+
+  test('every type of message is refused with a wrong, missing or unknown field', async () => {
+    const group = await Group.create();
+    group.isolated.add(3);
+    group.at(1).node.propose('a');
+    group.settle();
+    group.outwaitIsolated();
+    group.at(1).node.compact(2, 'a');
+    group.isolated.clear();
+    group.heartbeat(1);
+    group.at(2).node.read();
+    group.settle();
+    group.at(1).node.transferLeadership(2);
+    group.settle();
+    expect(new Set(group.delivered.map(({ type }) => type)).size).toBe(11);
+
+    for (const message of new Map(group.delivered.map((it) => [it.type + Object.keys(it), it])).values()) {
+      const { node } = group.at(message.to);
+      const refused = (patch: object) =>
+        expectRefusal(node, 'invalidArgument', () => node.step({ ...message, ...patch }));
+      for (const key of [...Object.keys(message), 'unknown']) {
+        for (const wrong of [...WRONG, 'x']) refused({ [key]: wrong });
+      }
+      const optional = message.type === 'InstallSnapshotReply' ? 'matchIndex' : 'conflictTerm';
+      for (const key of Object.keys(message)) if (key !== optional) refused({ [key]: undefined });
+      refused({ from: message.to });
+    }
+  });
+
+  test('an impossible entry is refused', async () => {
+    const { node } = (await Group.create()).at(2);
+    const append = { from: 1, to: 2, term: 5, prevLogIndex: 1, prevLogTerm: 1, leaderCommit: 0, round: 0 };
+    const members = (voters: number[], learners: number[]): Entry => ({
+      type: 'configuration',
+      term: 5,
+      configuration: { voters, learners, votersOutgoing: [], learnersNext: [] },
+    });
+    for (const entry of [{ type: 'noOp', term: 6 } as const, members([], []), members([1], [1]), members([1, 1], [])]) {
+      expectRefusal(node, 'invalidArgument', () => node.step({ type: 'AppendEntries', ...append, entries: [entry] }));
+    }
+  });
+
+  test('a refusal of the protocol has its own code', async () => {
+    const group = await Group.create({ maxCommandBytes: 4 });
+    const { node } = group.at(1);
+    const { node: follower } = group.at(2);
+    expectRefusal(follower, 'notLeader', () => follower.transferLeadership(3));
+    expectRefusal(node, 'tooLarge', () => node.propose('12345'));
+    expectRefusal(node, 'notApplied', () => node.compact(9, ''));
+    expectRefusal(node, 'notCaughtUp', () => node.changeMembership({ type: 'addVoter', id: 4 }));
+    expectRefusal(node, 'notAVoter', () => node.transferLeadership(4));
+    node.dispose();
+    node.dispose();
+    assert.throws(() => node.tick(), { name: 'RaftError', code: 'disposed' });
+  });
+
+  test('a node does not start from wrong options or damaged storage', async () => {
+    const group = await Group.create();
+    group.at(1).node.propose('a');
+    group.settle();
+    const { writes } = group.at(1);
+    const create = (options: object) => RaftNode.create({ id: 1, voters: [1, 2, 3], ...options });
+    for (const [code, options] of [
+      ['invalidArgument', { id: '1' }],
+      ['invalidArgument', { voters: [] }],
+      ['invalidArgument', { heartbeat: 5 }],
+      ['invalidArgument', { heartbeatInterval: 100 }],
+      ['invalidArgument', { writes: [{}] }],
+      ['invalidStorage', { writes: writes.slice(-1) }],
+      ['invalidStorage', { writes: [{ ...writes[0], currentTerm: 9 }, ...writes] }],
+      ['invalidStorage', { writes: [{ ...writes[0], entries: [{ type: 'noOp', term: 0 }] }] }],
+      ['loadFailed', { wasm: new Uint8Array(4) }],
+    ] as const) {
+      await expect(create(options), JSON.stringify(options)).rejects.toMatchObject({ name: 'RaftError', code });
+    }
+  });
+
+  test('a repeated id counts once, and one bound of the timeout may equal the default of the other', async () => {
+    const status = async (options: object) =>
+      (await RaftNode.create({ id: 1, voters: [1, 2, 3], ...options })).status();
+    expect((await status({ voters: [1, 2, 1], learners: [4, 5, 4] })).configuration).toMatchObject({
+      voters: [1, 2],
+      learners: [4, 5],
+    });
+    expect((await status({ electionTimeoutMin: 300 })).ticksUntilTimeout).toBe(300);
+    expect((await status({ electionTimeoutMax: 150 })).ticksUntilTimeout).toBe(150);
+  });
+
+  test('swapped writes are refused; repeated writes and writes without a number are not', async () => {
+    const node = await RaftNode.create({ id: 1, voters: [1, 2, 3] });
+    const append = (term: number, prevLogIndex: number, prevLogTerm: number, ...terms: number[]): Message => {
+      const entries = terms.map((term) => ({ type: 'noOp', term }) as const);
+      const request = { prevLogIndex, prevLogTerm, entries, leaderCommit: 0, round: 0 };
+      return { type: 'AppendEntries', from: 2, to: 1, term, ...request };
+    };
+    const vote = (term: number, lastLogTerm: number): Message => {
+      const request = { lastLogIndex: 9, lastLogTerm, leadershipTransfer: true };
+      return { type: 'RequestVote', from: 2, to: 1, term, ...request };
+    };
+    const writes = [
+      append(1, 0, 0, 1, 1, 1),
+      vote(3, 0), // Denied: a term without a vote.
+      vote(3, 2),
+      append(3, 1, 1, 2), // Overwrites two entries.
+      append(3, 2, 2, 2),
+      append(3, 3, 2, 3),
+      vote(4, 3),
+      append(4, 4, 3, 4),
+      append(6, 2, 2, 5),
+      append(6, 3, 5, 5),
+    ].map((message) => {
+      node.step(message);
+      return node.ready()?.write ?? assert.fail();
+    });
+    const restart = async (writes: object[]) => {
+      const restarted = await RaftNode.create({ id: 1, voters: [1, 2, 3], writes: writes as Write[] });
+      return [restarted.status().currentTerm, restarted.status().votedFor, restarted.log()];
+    };
+    for (let end = 2; end <= writes.length; end++) {
+      const stored = writes.slice(0, end);
+      const swapped = [...stored.slice(0, -2), ...stored.slice(-2).reverse()];
+      await expect(restart(swapped), `write ${end}`).rejects.toMatchObject({ code: 'invalidStorage' });
+      const state = await restart(stored);
+      expect(await restart(stored.flatMap((write) => [write, write]))).toEqual(state);
+      expect(await restart(stored.map(({ number: _, ...write }) => write))).toEqual(state);
+    }
+  });
+
+  test('a snapshot that is stored after later entries is refused', async () => {
+    const group = await Group.create();
+    const server = group.at(1);
+    server.node.compact(1, '');
+    group.settle();
+    server.node.propose('a');
+    group.settle();
+    server.writes = server.writes.toReversed();
+    await expect(group.start(1)).rejects.toMatchObject({ code: 'invalidStorage' });
+  });
+});

@@ -1,0 +1,162 @@
+// The work itself, in slices. Each task has an instance of its own: a panic in one disturbs no other, and its memory goes when
+// it ends.
+
+import { createGlue, type Glue, type Judging, type Sweeping } from '../../generated/workshop-glue.js';
+import { decodeText, readText, utf16Of } from '../../util/decode.js';
+import { failureOf } from '../error.js';
+import { instantiate } from '../loading/load.js';
+import { engineError } from '../reasons.js';
+import type { SweepResult, SweepSummary, TaskName, Tasks } from './protocol.js';
+
+/** Each `yield` ends a time slice, and may report progress. */
+type Work<T extends TaskName> = Generator<Tasks[T]['progress'] | undefined, Tasks[T]['result']>;
+
+/** Whether there is time left in this slice. */
+export type Clock = () => boolean;
+
+/** States that are left between two looks at the clock: some milliseconds. */
+const STATES = 512;
+/** Steps of a scenario between two looks at the clock. */
+const STEPS = 5_000;
+/** Failures that a summary names; each has been reported with the progress. */
+const MAX_FAILURES = 1_000;
+
+/** Begins a task. */
+export function begin<T extends TaskName>(
+  task: T,
+  module: WebAssembly.Module,
+  args: Tasks[T]['args'],
+  hasTime: Clock,
+): Work<T> {
+  return TASKS[task](instantiate(createGlue, module), args, hasTime);
+}
+
+const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Clock) => Work<T> } = {
+  *check(glue, { history, level, budget, initial, model, nilMatchesAny }) {
+    return yield* judged(
+      glue.Judging.ofHistory(yield* utf8Of(history, 'history'), level, budget, initial, model, nilMatchesAny),
+    );
+  },
+
+  *readHistory(glue, { history, initial, model, nilMatchesAny }) {
+    return glue.readHistory(yield* utf8Of(history, 'history'), initial, model, nilMatchesAny);
+  },
+
+  *judge(glue, { recording, level, budget }) {
+    return yield* judged(glue.Judging.ofRecording(yield* textOf(recording, 'recording'), level, budget));
+  },
+
+  *export(glue, { recording, format }) {
+    return new Blob([glue.exportRecording(yield* textOf(recording, 'recording'), format)], { type: 'text/plain' });
+  },
+
+  *replay(glue, { trace }) {
+    return glue.replayTrace(yield* textOf(trace, 'trace'));
+  },
+
+  *play(glue, { scenario, maxSteps }, hasTime) {
+    const playing = glue.Playing.create(scenario);
+    while (playing.steps() < maxSteps && playing.advance(Math.min(STEPS, maxSteps - playing.steps()))) {
+      if (!hasTime()) yield { steps: playing.steps() };
+    }
+    return playing.report();
+  },
+
+  // biome-ignore lint/correctness/useYield: it takes no time.
+  *runs(glue, { scenario }) {
+    return glue.scenarioRuns(scenario);
+  },
+
+  // biome-ignore lint/correctness/useYield: it takes a single turn.
+  *logs(glue, { text, budget }) {
+    return glue.analyzeLogs(text, budget);
+  },
+
+  *sweep(glue, { seeds: [first, end], styles, without, dials, guided, diagnose }, hasTime) {
+    const sweeping = glue.Sweeping.create(first, end, styles, without, dials, guided);
+    const total = sweeping.total();
+    const summary: SweepSummary = { done: 0, failed: 0, faults: 0, events: 0, simMs: 0, failures: [] };
+    let results: SweepResult[] = [];
+    const progress = () => {
+      const told = results;
+      results = [];
+      return { done: summary.done, total, failed: summary.failed, results: told };
+    };
+    while (summary.done < total) {
+      for (const result of diagnose ? nextDiagnosed(sweeping) : sweeping.advance(1)) {
+        add(summary, result);
+        results.push(result);
+      }
+      if (!hasTime()) yield progress();
+    }
+    yield progress();
+    return summary;
+  },
+
+  *explore(glue, { config, maxStates }, hasTime) {
+    const exploring = glue.Exploring.create(config, maxStates);
+    let progress = exploring.advance(0);
+    yield progress;
+    while (progress.verdict === undefined) {
+      progress = exploring.advance(STATES);
+      if (!hasTime()) yield progress;
+    }
+    yield progress;
+    return { ...progress, counterexample: exploring.counterexample() };
+  },
+
+  *shrink(glue, { style, seed, without, dials, guided, diagnose, maxRuns }, hasTime) {
+    const shrinking = glue.Shrinking.create(style, seed, without, dials, guided, diagnose);
+    let progress = shrinking.advance(0);
+    yield progress;
+    while (!progress.isOver && progress.runs < maxRuns) {
+      progress = shrinking.advance(1);
+      if (!hasTime()) yield progress;
+    }
+    yield progress;
+    return shrinking.best();
+  },
+};
+
+/** Yields until a file has been read. */
+function* textOf(file: string | Blob, name: string): Generator<undefined, string> {
+  return typeof file === 'string' ? file : yield* loaded(readText(file), name);
+}
+
+/** A text or a file as UTF-8. The reader of histories itself keeps stray bytes apart, and warns of them. */
+function* utf8Of(file: string | Blob, name: string): Generator<undefined, Uint8Array> {
+  if (typeof file === 'string') return new TextEncoder().encode(file);
+  const bytes = new Uint8Array(yield* loaded(file.arrayBuffer(), name));
+  return utf16Of(bytes) ? new TextEncoder().encode(decodeText(bytes)) : bytes;
+}
+
+function* loaded<T>(reading: Promise<T>, name: string): Generator<undefined, T> {
+  let read: PromiseSettledResult<T> | undefined;
+  void Promise.allSettled([reading]).then(([result]) => {
+    read = result;
+  });
+  while (!read) yield;
+  if (read.status === 'fulfilled') return read.value;
+  throw failureOf(engineError('notLoaded', { name, cause: String(read.reason) }, null));
+}
+
+/** A level is one slice: the search for an order cannot be paused. */
+function* judged(judging: Judging): Work<'check'> {
+  for (let decided = 1; judging.advance(); decided++) yield { decided };
+  return judging.report();
+}
+
+function nextDiagnosed(sweeping: Sweeping): SweepResult[] {
+  const [result, diagnosis] = sweeping.nextDiagnosed() ?? [];
+  return result ? [{ ...result, ...(diagnosis && { diagnosis }) }] : [];
+}
+
+function add(summary: SweepSummary, result: SweepResult): void {
+  summary.done += 1;
+  for (const count of Object.values(result.faults)) summary.faults += count ?? 0;
+  summary.events += result.events;
+  summary.simMs += result.simMs;
+  if (result.outcome === 'ok') return;
+  summary.failed += 1;
+  if (summary.failures.length < MAX_FAILURES) summary.failures.push(result);
+}
