@@ -156,7 +156,7 @@ test('a recording is outdated by every module of the recorder and by its own les
     return recordingPrints({ ...modules, [at(path)]: { code: 'changed' } })('figure-8');
   };
   const print = recordingPrints(modules)('figure-8');
-  for (const path of ['www/src/model/story.ts', 'www/src/engine/cluster.ts', 'content/lessons/figure-8.yaml'])
+  for (const path of ['www/src/model/figure/story.ts', 'www/src/engine/cluster.ts', 'content/lessons/figure-8.yaml'])
     expect(printWithChanged(path), path).not.toBe(print);
   expect(printWithChanged('content/lessons/stale-read.yaml')).toBe(print);
 });

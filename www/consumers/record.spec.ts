@@ -5,7 +5,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { beforeAll, expect, test } from 'vitest';
 import { raftSim } from '../../tools/scripts/build/paths.mjs';
-import { RecordedRun } from '../src/recorded/recorded-run.js';
+import { RecordedRun } from '../src/model/recorded/recorded-run.js';
 import { serve, visit } from './support/browser.js';
 import { Project } from './support/project.js';
 

@@ -4,7 +4,7 @@ import { showLoadFailure } from './element/load-failure.js';
 import { json } from './engine/arguments.js';
 import type { BaselineRun } from './engine/baseline-run.js';
 import type { ContrastCluster } from './engine/contrast.js';
-import type { FigureOptions } from './model/figure.js';
+import type { FigureOptions } from './model/figure/figure.js';
 import type { RaftMoment } from './raft-playground.js';
 
 /** On a server, importing this file defines nothing. */

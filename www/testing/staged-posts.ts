@@ -3,8 +3,8 @@
 import { onTestFinished } from 'vitest';
 import type { Cluster } from '../src/engine.js';
 import { type Language, loadStrings } from '../src/i18n/index.js';
+import type { Preset } from '../src/model/cluster/presets.js';
 import { leaderOf } from '../src/model/index.js';
-import type { Preset } from '../src/model/presets.js';
 import { isCandidate } from '../src/model/reach/connectivity.js';
 import { direct } from '../src/moves/staging/direct.js';
 import type { Caption } from '../src/publish/captions/annotations.js';

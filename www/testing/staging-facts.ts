@@ -4,8 +4,8 @@ import { expect } from 'vitest';
 import type { Cluster, EventView } from '../src/engine.js';
 import { en } from '../src/i18n/en/index.js';
 import { zh } from '../src/i18n/zh/index.js';
+import { isRuleOn } from '../src/model/cluster/majority.js';
 import type { RecordedMove } from '../src/model/directed-move.js';
-import { isRuleOn } from '../src/model/majority.js';
 import { Reach } from '../src/model/reach/reach.js';
 import { describeDirected } from '../src/narration/moves/staging/describe.js';
 

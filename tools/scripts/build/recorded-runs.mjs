@@ -14,7 +14,7 @@ import { explanation, step, together } from './step.mjs';
 const FOLDER = join(generated, 'recorded');
 /** Each thread compiles the engine for itself, so more would gain little. */
 const MAX_THREADS = 4;
-const COLUMNS = 'www/src/recorded/columns.ts';
+const COLUMNS = 'www/src/model/recorded/columns.ts';
 const RECORDER = 'www/src/publish/record-figure.ts';
 /** What decides a recording, besides the bundled recorder. */
 const INPUTS = [

@@ -21,7 +21,7 @@ export const NIGHTLY_GROUPS = {
   },
   exercises: unit('src/course/exercises/'),
   mutants: unit('src/course/grader/'),
-  recordings: unit('src/recorded/'),
+  recordings: unit('src/model/recorded/'),
   async firefox(args) {
     await buildFor('firefox');
     await buildRaftSim(false);

@@ -2,7 +2,7 @@
 
 import { FIGURE, story } from '../../../www/app/landing/story.js';
 import { figureOf } from '../../../www/src/element/attributes.js';
-import type { FigureOptions } from '../../../www/src/model/figure.js';
+import type { FigureOptions } from '../../../www/src/model/figure/figure.js';
 import { moveLabels } from '../../../www/src/moves/labels.js';
 import { escaped } from '../../../www/src/publish/bake/page/html.js';
 import { asElement, runsIn } from '../../../www/src/publish/bake/recording.js';

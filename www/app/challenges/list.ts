@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Language } from '../../src/i18n/index.js';
-import { plainText } from '../../src/model/lesson.js';
+import { plainText } from '../../src/model/lessons/lesson.js';
 import { readText } from '../../src/util/decode.js';
 import { challengeHash, exercisesHash } from './address.js';
 import { attempts } from './attempts.js';

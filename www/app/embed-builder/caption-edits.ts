@@ -1,6 +1,6 @@
 // Edits the captions of a post. The options `start`, `end` and `rest` name captions by number, so each edit renumbers them.
 
-import { timeIn } from '../../src/model/story.js';
+import { timeIn } from '../../src/model/figure/story.js';
 import { byPosition, type Caption, withPlaced } from '../../src/publish/captions/annotations.js';
 import type { Attributes, Choices } from './choices.js';
 

@@ -1,11 +1,11 @@
 // What the user has chosen in the builder, and the figure that it makes.
 
 import { type Language, loadStrings } from '../../src/i18n/index.js';
+import { optionsIn } from '../../src/model/text-form/options.js';
 import { type Annotations, isBlank } from '../../src/publish/captions/annotations.js';
 import type { Omission } from '../../src/publish/captions/auto-captions.js';
 import { loadModule } from '../../src/state/failure.js';
 import type { Source } from '../../src/state/source.js';
-import { optionsIn } from '../../src/text-form/options.js';
 import { ID_PATTERN } from '../../src/util/random-id.js';
 import { type Figure, formatFigure, parseFigure, RUN_OPTIONS } from '../embed/figure.js';
 import { type AnnotatedScenario, annotatedScenario, withRun } from './annotated-scenario.js';

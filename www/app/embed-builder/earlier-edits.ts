@@ -2,7 +2,7 @@
 
 import type { Cluster } from '../../src/engine.js';
 import type { Strings } from '../../src/i18n/index.js';
-import { timeIn } from '../../src/model/story.js';
+import { timeIn } from '../../src/model/figure/story.js';
 import { type Annotations, byPosition, type Caption } from '../../src/publish/captions/annotations.js';
 import { annotateRun } from '../../src/publish/captions/auto-captions.js';
 import { actionsOf, readSavedRun } from '../../src/state/author-marks.js';

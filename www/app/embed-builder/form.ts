@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Language } from '../../src/i18n/index.js';
-import { VIEWS } from '../../src/model/figure.js';
+import { VIEWS } from '../../src/model/figure/figure.js';
 import type { Scenario } from '../../src/model/index.js';
 import { CHAPTERS, CONTRASTS, type Titles } from '../experiments.js';
 import { allowFields } from './allow-fields.js';

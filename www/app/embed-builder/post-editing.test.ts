@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Cluster } from '../../src/engine.js';
-import { momentAt } from '../../src/model/story.js';
+import { momentAt } from '../../src/model/figure/story.js';
 import { withPlaced } from '../../src/publish/captions/annotations.js';
 import type { Source } from '../../src/state/source.js';
 import { buildStory, captionMoments, pacedRun } from '../../src/state/story/story.js';

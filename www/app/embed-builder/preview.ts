@@ -2,11 +2,11 @@
 
 import type { Language } from '../../src/i18n/index.js';
 import type { Scenario } from '../../src/model/index.js';
+import { momentsOfLines, withoutOption } from '../../src/model/text-form/editing.js';
 import { checkPlayable } from '../../src/moves/check.js';
 import type { Caption } from '../../src/publish/captions/annotations.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { linesOf } from '../../src/state/source.js';
-import { momentsOfLines, withoutOption } from '../../src/text-form/editing.js';
 import { exposeAsRaft } from '../console.js';
 import { createFigure, type Figure } from '../embed/figure.js';
 import { type AllowRefusal, refusalOf } from './allow-fields.js';

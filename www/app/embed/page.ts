@@ -1,7 +1,7 @@
 // embed.html: shows the figure that its address describes, and reports its height to the page around it.
 
 import '../../src/raft-playground.js';
-import { optionsIn } from '../../src/text-form/options.js';
+import { optionsIn } from '../../src/model/text-form/options.js';
 import { followElements } from '../console.js';
 import { createFigure, FOLLOW_PAGE, parseFigure } from './figure.js';
 import { mirrorColours, type PageColours } from './page-colours.js';

@@ -1,7 +1,7 @@
 // The end of a pair of runs: the step that decides each, with its facts, its takeaway and the safety property that it violates.
 
-import { type ComparisonViews, comparisonViews } from '../../src/model/comparison-views.js';
-import type { Comparison } from '../../src/model/lesson.js';
+import { type ComparisonViews, comparisonViews } from '../../src/model/lessons/comparison-views.js';
+import type { Comparison } from '../../src/model/lessons/lesson.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { isRuleOff, variantOf } from './address.js';
 import { create, language, one, t, textOf } from './dom.js';
@@ -110,7 +110,7 @@ const takeawayOf = (run: RunText, className: string): HTMLElement =>
 async function resultOf(still: RaftPlayground, step: number, { facts, highlight }: Comparison): Promise<Result | null> {
   if (highlight) still.highlight(highlight);
   const [{ factLine, factOf }, isShown] = await Promise.all([
-    import('../../src/model/comparison.js'),
+    import('../../src/model/lessons/comparison.js'),
     still.goTo(step),
   ]);
   const { cluster } = still;

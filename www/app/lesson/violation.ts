@@ -1,7 +1,7 @@
 import type { Cluster } from '../../src/engine.js';
 import { loadStrings, withPanelWords } from '../../src/i18n/index.js';
+import { isSafetyProperty, mainViolation, PAPER_PROPERTIES } from '../../src/model/cluster/invariants.js';
 import type { ViolationView } from '../../src/model/index.js';
-import { isSafetyProperty, mainViolation, PAPER_PROPERTIES } from '../../src/model/invariants.js';
 import { anomalyOf } from '../../src/panels/violations/anomaly.js';
 import { language, t } from './dom.js';
 

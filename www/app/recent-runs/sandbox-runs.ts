@@ -2,7 +2,7 @@ import { signal } from '@preact/signals-core';
 import type { Run } from '../../src/engine/run.js';
 import type { Cluster } from '../../src/engine.js';
 import type { Language } from '../../src/i18n/index.js';
-import { displayOf } from '../../src/model/display.js';
+import { displayOf } from '../../src/model/figure/display.js';
 import type { Banner, Offer, RecentRuns } from '../../src/state/session/recent-runs.js';
 import { SaveScheduler } from '../../src/state/session/save-scheduler.js';
 import type { StoredSession } from '../../src/state/session/session.js';

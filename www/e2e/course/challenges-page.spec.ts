@@ -9,7 +9,7 @@ import { learnPath } from '../../../tools/scripts/site/page.mjs';
 import { POLICY } from '../../../tools/scripts/site/policy.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
 import { checkedChallenge, decodeMoves, encodeMoves } from '../../src/course/challenge/index.js';
-import { plainText } from '../../src/model/lesson.js';
+import { plainText } from '../../src/model/lessons/lesson.js';
 import { faults } from '../support/axe.js';
 import { useSite } from '../support/harness.js';
 import { chooseLanguage } from '../support/site-bar.js';

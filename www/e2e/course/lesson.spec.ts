@@ -16,7 +16,7 @@ import {
   plainText,
   type Readout,
   versusOf,
-} from '../../src/model/lesson.js';
+} from '../../src/model/lessons/lesson.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { faults } from '../support/axe.js';
 import { isHint, useSite, type VisitOptions } from '../support/harness.js';

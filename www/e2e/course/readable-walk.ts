@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
 import { formatHash, type Place } from '../../app/lesson/address.js';
-import type { Lesson } from '../../src/model/lesson.js';
+import type { Lesson } from '../../src/model/lessons/lesson.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { WAIT_MS } from '../../testing/time-limits.js';
 import { unreadable } from './readable.js';

@@ -8,7 +8,7 @@ import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
 import { learnPath } from '../../../tools/scripts/site/page.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
 import { checkedChallenge, encodeMoves } from '../../src/course/challenge/index.js';
-import type { Lesson } from '../../src/model/lesson.js';
+import type { Lesson } from '../../src/model/lessons/lesson.js';
 import { useSite } from '../support/harness.js';
 import { walkLesson } from './readable-walk.js';
 

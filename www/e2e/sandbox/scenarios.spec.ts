@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { raftSim, root } from '../../../tools/scripts/build/paths.mjs';
 import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
-import { plainText } from '../../src/model/lesson.js';
+import { plainText } from '../../src/model/lessons/lesson.js';
 import { holdBack, playToTheEnd, position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 

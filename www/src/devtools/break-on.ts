@@ -1,6 +1,6 @@
 import { refuse } from '../engine/arguments.js';
 import { type Cluster, type Condition, type EventView, RaftError } from '../engine.js';
-import type { BreakWhen } from '../model/breakpoints.js';
+import type { BreakWhen } from '../model/lab/breakpoints.js';
 import type { Breakpoints } from '../state/breakpoints.js';
 import { atStep } from './history.js';
 import { ClusterState, RaftEvent } from './values.js';

@@ -13,8 +13,8 @@ import {
 } from '../engine.js';
 import type { Membership } from '../generated/glue.js';
 import type { SourceLine } from '../model/algorithm/source.js';
-import { EVENT_GROUPS, type ListedBreakpoint } from '../model/breakpoints.js';
 import { leaderOf } from '../model/index.js';
+import { EVENT_GROUPS, type ListedBreakpoint } from '../model/lab/breakpoints.js';
 import { Advice } from './advice.js';
 import { type BreakOn, breakOn } from './break-on.js';
 import { CallSummary } from './call-summary.js';

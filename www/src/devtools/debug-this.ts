@@ -1,7 +1,7 @@
 // What the "Debug this" button downloads at its first use, besides the debug engine.
 
 import type { Cluster } from '../engine.js';
-import type { Commands } from '../model/commands.js';
+import type { Commands } from '../model/commands/commands.js';
 import { decisionOfStep } from './deciding-event.js';
 import { isFirefox } from './probe.js';
 import { pauseTimer } from './reader/pause-timer.js';

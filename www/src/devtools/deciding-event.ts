@@ -2,9 +2,9 @@
 
 import type { Cluster, EventView } from '../engine.js';
 import { eventOfRule, explainStep } from '../model/algorithm/explain.js';
-import type { Commands } from '../model/commands.js';
+import type { Commands } from '../model/commands/commands.js';
 import type { RecordedMove } from '../model/directed-move.js';
-import { isVisibleStep, stateAt } from '../model/step-events.js';
+import { isVisibleStep, stateAt } from '../model/events/step-events.js';
 import { directedMoves } from '../moves/staging/recorded.js';
 
 type Decided = Extract<Commands['debug'], { event: number }>;

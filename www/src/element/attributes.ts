@@ -1,7 +1,7 @@
-import type { FigureOptions } from '../model/figure.js';
-import { scriptIn } from '../model/script-in-place.js';
+import type { FigureOptions } from '../model/figure/figure.js';
+import { scriptIn } from '../model/figure/script-in-place.js';
+import { optionsIn } from '../model/text-form/options.js';
 import type { Source } from '../state/source.js';
-import { optionsIn } from '../text-form/options.js';
 
 export { scriptIn };
 

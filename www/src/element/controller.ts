@@ -1,4 +1,4 @@
-import type { FigureOptions } from '../model/figure.js';
+import type { FigureOptions } from '../model/figure/figure.js';
 import type { Player } from '../player.js';
 import type { Kit } from '../shell/look.js';
 import type { Playground, PlaygroundOptions } from '../shell/playground.js';

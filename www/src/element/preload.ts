@@ -40,7 +40,7 @@ function preloadEngine(element: Element, isChinese: boolean): void {
     import('../engine/loading/module.js').then(({ completeEngine }) => completeEngine()),
     isChinese && import('../i18n/zh/index.js'),
     isLink && import('../state/link-text.js'),
-    !isLink && script !== undefined && !script.startsWith('{') && import('../text-form/index.js'),
+    !isLink && script !== undefined && !script.startsWith('{') && import('../model/text-form/index.js'),
     // A script without captions is looked up among the lessons.
     (script === undefined ? scenario !== null || isLink : !/^\s*>/m.test(script)) &&
       import('../state/story/lesson-story.js'),

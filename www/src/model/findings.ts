@@ -1,4 +1,4 @@
-import type { ExtraTimeoutCause } from './extra-timeouts.js';
+import type { ExtraTimeoutCause } from './events/extra-timeouts.js';
 import type { ReadBlock } from './index.js';
 import type { LinkFault } from './reach/reach.js';
 

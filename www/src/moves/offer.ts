@@ -2,8 +2,8 @@
 
 import type { Cluster } from '../engine/cluster.js';
 import { MEMBER, STATUS } from '../engine/frame.js';
+import { hasMajorityRule } from '../model/cluster/majority.js';
 import { type Action, type Frame, type FrameServer, isSpare, leaderOf } from '../model/index.js';
-import { hasMajorityRule } from '../model/majority.js';
 import { isUp } from '../model/reach/connectivity.js';
 
 export type ServerMove = 'crash' | 'restart' | 'resume';

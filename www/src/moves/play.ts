@@ -3,11 +3,11 @@
 import type { Cluster } from '../engine/cluster.js';
 import { RaftError } from '../engine/error.js';
 import { MESSAGE_KIND } from '../engine/frame.js';
-import { isMember, isVoter } from '../model/configurations.js';
+import { recentOperations } from '../model/clients/requests.js';
+import { isMember, isVoter } from '../model/cluster/configurations.js';
+import { longestTimeoutMs } from '../model/cluster/timeouts.js';
 import type { Action, FrameServer, Scenario } from '../model/index.js';
 import { Connectivity, isCandidate, isUp, type QuorumRules, quorumRulesOf } from '../model/reach/connectivity.js';
-import { recentOperations } from '../model/requests.js';
-import { longestTimeoutMs } from '../model/timeouts.js';
 import { type BuiltInRequest, canCompact, partitionOf } from './offer.js';
 import type { UserMove } from './user-move.js';
 

@@ -3,21 +3,21 @@
 
 import type { Cluster } from '../engine/cluster.js';
 import { ROLE, STATUS } from '../engine/frame.js';
-import { isMember } from '../model/configurations.js';
+import { isMember } from '../model/cluster/configurations.js';
+import { longestTimeoutMs } from '../model/cluster/timeouts.js';
 import type { Action, FrameServer } from '../model/index.js';
 import { Connectivity, isUp } from '../model/reach/connectivity.js';
-import { longestTimeoutMs } from '../model/timeouts.js';
 import {
   type LinkAction,
   linkAction,
   partitionActions,
   reconnectActions,
   requestAction,
-} from '../text-form/actions.js';
-import type { Server } from '../text-form/line.js';
-import { parse } from '../text-form/parse.js';
-import type { Button, ButtonCommand, SimpleWait } from '../text-form/script.js';
-import { MAX_ELECTIONS } from '../text-form/timing.js';
+} from '../model/text-form/actions.js';
+import type { Server } from '../model/text-form/parser/line.js';
+import { parse } from '../model/text-form/parser/parse.js';
+import type { Button, ButtonCommand, SimpleWait } from '../model/text-form/script.js';
+import { MAX_ELECTIONS } from '../model/text-form/timing.js';
 import { canCompact } from './offer.js';
 import { attempt, settle } from './play.js';
 import { changesNothing, type UserMove } from './user-move.js';

@@ -2,10 +2,10 @@
 
 import type { Refusal } from '../engine/catalog/types.js';
 import type { Run } from '../engine/run.js';
-import type { Configuration } from '../model/configurations.js';
+import type { Configuration } from '../model/cluster/configurations.js';
+import { stateAt } from '../model/events/step-events.js';
 import type { Action, FrameServer } from '../model/index.js';
 import { Reach } from '../model/reach/reach.js';
-import { stateAt } from '../model/step-events.js';
 
 /** One or more actions of the same type that the user has made at once. */
 export interface UserMove {

@@ -2,19 +2,19 @@
 
 import { type Attributes, figureOf, sourceOf } from '../element/attributes.js';
 import { can } from '../engine/run.js';
-import { checkAllow } from '../model/allow.js';
-import { displayOf } from '../model/display.js';
-import type { FigureOptions } from '../model/figure.js';
+import { checkAllow } from '../model/figure/allow.js';
+import { displayOf } from '../model/figure/display.js';
+import type { FigureOptions } from '../model/figure/figure.js';
+import { type FigureData, sourceKey } from '../model/recorded/figure-file.js';
+import { MAX_LENGTH, MAX_STEPS } from '../model/recorded/format.js';
+import { recordedError } from '../model/recorded/reasons.js';
+import { type RecordOptions, record } from '../model/recorded/record.js';
+import { optionsIn } from '../model/text-form/options.js';
 import { checkPlayable } from '../moves/check.js';
-import { type FigureData, sourceKey } from '../recorded/figure-file.js';
-import { MAX_LENGTH, MAX_STEPS } from '../recorded/format.js';
-import { recordedError } from '../recorded/reasons.js';
-import { type RecordOptions, record } from '../recorded/record.js';
 import { openSource, type Source } from '../state/source.js';
 import { runAhead } from '../state/story/story.js';
-import { optionsIn } from '../text-form/options.js';
 
-export { toDataUrl } from '../recorded/figure-file.js';
+export { toDataUrl } from '../model/recorded/figure-file.js';
 
 export type FigureAttributes = Readonly<Record<string, string | undefined>>;
 

@@ -1,5 +1,5 @@
 import { ROLE, STATUS } from '../engine/frame.js';
-import type { Command } from '../model/commands.js';
+import type { Command } from '../model/commands/commands.js';
 import { layoutOf } from '../model/tabs.js';
 import { command, type KeyContext, type Press, playbackCommands } from './keyboard.js';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseHighlight } from '../model/highlight.js';
-import { type MainView, mainViewOf } from '../model/main-view.js';
+import { parseHighlight } from '../model/figure/highlight.js';
+import { type MainView, mainViewOf } from '../model/lessons/main-view.js';
 import { minimumSize } from '../panels/stage/geometry.js';
 import { arrangeViews, minimumRoom } from './arrange-views.js';
 

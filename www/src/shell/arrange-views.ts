@@ -1,6 +1,6 @@
 // Decides which views of a lesson fit into a box, and where they go. All sizes are CSS pixels.
 
-import { MAIN_VIEWS, type MainView } from '../model/main-view.js';
+import { MAIN_VIEWS, type MainView } from '../model/lessons/main-view.js';
 import { minimumSize } from '../panels/stage/geometry.js';
 
 export interface Room {

@@ -1,6 +1,6 @@
 import { effect, untracked } from '@preact/signals-core';
 import type { Run } from '../engine/run.js';
-import { endOf, placeOf, type Story } from '../model/story.js';
+import { endOf, placeOf, type Story } from '../model/figure/story.js';
 import type { Store } from '../state/store.js';
 import { resolveMoment } from '../state/story/story.js';
 

@@ -1,6 +1,6 @@
 import type { Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
-import type { Commands } from '../model/commands.js';
+import type { Commands } from '../model/commands/commands.js';
 import { loadModule } from '../state/failure.js';
 import type { Store } from '../state/store.js';
 import { moveTo, positionOf } from '../state/story/pacing.js';

@@ -1,4 +1,4 @@
-import { COMMAND_EVENT, type Command } from '../model/commands.js';
+import { COMMAND_EVENT, type Command } from '../model/commands/commands.js';
 import type { Store } from '../state/store.js';
 import type { Shell } from './shell.js';
 

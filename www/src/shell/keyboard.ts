@@ -1,4 +1,4 @@
-import type { Command, Commands } from '../model/commands.js';
+import type { Command, Commands } from '../model/commands/commands.js';
 import type { Frame, Selection } from '../model/index.js';
 import type { Sheet } from '../model/sandbox.js';
 import type { Tab } from '../model/tabs.js';

@@ -1,7 +1,7 @@
 import type { Run } from '../engine/run.js';
 import type { CoreStrings } from '../i18n/index.js';
-import type { Command } from '../model/commands.js';
-import type { FigureOptions } from '../model/figure.js';
+import type { Command } from '../model/commands/commands.js';
+import type { FigureOptions } from '../model/figure/figure.js';
 import type { Store } from '../state/store.js';
 import type { UiState } from '../state/ui-state.js';
 import type { Workbench } from '../state/workbench.js';

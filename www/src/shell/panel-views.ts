@@ -1,7 +1,7 @@
 import { computed, untracked } from '@preact/signals-core';
 import { render } from 'lit';
 import { ABILITIES, can, type Run } from '../engine/run.js';
-import type { Command } from '../model/commands.js';
+import type { Command } from '../model/commands/commands.js';
 import { errorText, loadModule } from '../state/failure.js';
 import type { Store } from '../state/store.js';
 import { holdFocus } from '../ui/focus.js';

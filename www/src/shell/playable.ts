@@ -1,7 +1,7 @@
 // The extra code that an element with `allow` downloads. The engine is loaded later.
 
-import { type AllowWord, checkAllow, parseAllow } from '../model/allow.js';
-import { scriptIn } from '../model/script-in-place.js';
+import { type AllowWord, checkAllow, parseAllow } from '../model/figure/allow.js';
+import { scriptIn } from '../model/figure/script-in-place.js';
 import { mountMoveCaption } from '../panels/figure/move-caption.js';
 import { mountMoves } from '../panels/figure/moves.js';
 import { mountPlayableRing } from '../panels/stage/playable-ring.js';

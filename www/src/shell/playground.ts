@@ -1,9 +1,9 @@
 import { computed, effect, untracked } from '@preact/signals-core';
 import type { Run } from '../engine/run.js';
-import { displayOf } from '../model/display.js';
-import { checkViews, type FigureOptions, showsText } from '../model/figure.js';
-import { captionHighlights, type Highlight, NO_HIGHLIGHT, parseHighlight, reveals } from '../model/highlight.js';
-import { momentAt } from '../model/story.js';
+import { displayOf } from '../model/figure/display.js';
+import { checkViews, type FigureOptions, showsText } from '../model/figure/figure.js';
+import { captionHighlights, type Highlight, NO_HIGHLIGHT, parseHighlight, reveals } from '../model/figure/highlight.js';
+import { momentAt } from '../model/figure/story.js';
 import { findTab, layoutOf } from '../model/tabs.js';
 import { loadModule, whileAlive } from '../state/failure.js';
 import { findHome } from '../state/home.js';

@@ -3,7 +3,7 @@
 // Imported here because the run loader's lazy import would cost another round trip.
 import '../state/recorded-figure.js';
 import { type CoreStrings, languageIn, loadStrings } from '../i18n/index.js';
-import type { FigureOptions } from '../model/figure.js';
+import type { FigureOptions } from '../model/figure/figure.js';
 import { figureLook } from './figure-look.js';
 import type { Kit } from './look.js';
 import { createPanels, FIGURE_PANELS } from './registry.js';

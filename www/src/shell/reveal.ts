@@ -1,4 +1,4 @@
-import { COMMAND_EVENT, type Command } from '../model/commands.js';
+import { COMMAND_EVENT, type Command } from '../model/commands/commands.js';
 import { dispatch } from '../ui/view.js';
 
 /** So much of a tab's panel counts as in view, in pixels. */

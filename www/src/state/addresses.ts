@@ -1,7 +1,7 @@
 import { MAX_HASH } from '../engine/formats/link.js';
 import type { Cluster } from '../engine.js';
 import type { PanelStrings } from '../i18n/index.js';
-import { displayOf, withDisplayLink } from '../model/display.js';
+import { displayOf, withDisplayLink } from '../model/figure/display.js';
 import { selectionText } from '../model/selection.js';
 import { copyText } from '../util/clipboard.js';
 import { rulesEverOff } from './modified.js';

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals-core';
 import type { Run } from '../engine/run.js';
-import type { Embedding } from '../model/author-command.js';
+import type { Embedding } from '../model/commands/author-command.js';
 import type { Scenario } from '../model/index.js';
 import type { Mark } from './author-marks.js';
 

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { Cluster, type EventView, RaftError } from '../engine.js';
-import type { BreakWhen } from '../model/breakpoints.js';
+import type { BreakWhen } from '../model/lab/breakpoints.js';
 import { Breakpoints, MAX_BREAKPOINTS } from './breakpoints.js';
 
 let cluster: Cluster;

@@ -18,7 +18,7 @@ import {
   EVENT_GROUPS,
   type Hit,
   type ListedBreakpoint,
-} from '../model/breakpoints.js';
+} from '../model/lab/breakpoints.js';
 import { pageError } from '../model/reasons.js';
 
 /** The maximum number of breakpoints in a playground. */

@@ -1,7 +1,7 @@
 // The recorded runs of the built-in scenarios. tools/scripts/build/recorded-runs.mjs writes their modules.
 
-import { type Columns, fromColumns } from '../recorded/columns.js';
-import { hasOnlyOptions } from '../text-form/options.js';
+import { type Columns, fromColumns } from '../model/recorded/columns.js';
+import { hasOnlyOptions } from '../model/text-form/options.js';
 import type { Source } from './source.js';
 
 type Packed = { steps: Columns };

@@ -1,8 +1,8 @@
 import { BaselineRun } from '../engine/baseline-run.js';
 import { ContrastCluster } from '../engine/contrast.js';
+import type { Story } from '../model/figure/story.js';
 import type { Scenario } from '../model/index.js';
 import { pageError } from '../model/reasons.js';
-import type { Story } from '../model/story.js';
 import { rememberLesson } from './lessons.js';
 import { baselineJson, lessonOf } from './scenarios.js';
 import type { Source } from './source.js';

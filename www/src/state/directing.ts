@@ -4,7 +4,7 @@ import type { Run } from '../engine/run.js';
 import { directingWords } from '../i18n/directing.js';
 import type { Strings } from '../i18n/index.js';
 import { namesIn } from '../i18n/named.js';
-import type { Commands } from '../model/commands.js';
+import type { Commands } from '../model/commands/commands.js';
 import type { DirectedMove, RecordedMove } from '../model/directed-move.js';
 import { milestonesAround } from '../model/milestones/index.js';
 import { Reach } from '../model/reach/reach.js';

@@ -1,7 +1,7 @@
 import { MAX_JSON } from '../engine/arguments.js';
 import type { Run } from '../engine/run.js';
 import type { PanelStrings } from '../i18n/index.js';
-import type { HistoryFile } from '../model/history-file.js';
+import type { HistoryFile } from '../model/clients/history-file.js';
 import { readText } from '../util/decode.js';
 import { errorText, loadModule } from './failure.js';
 import { detectKind } from './file-kind.js';

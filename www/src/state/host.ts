@@ -1,5 +1,5 @@
 import type { Run } from '../engine/run.js';
-import type { FigureOptions } from '../model/figure.js';
+import type { FigureOptions } from '../model/figure/figure.js';
 import type { Scheduler } from '../player.js';
 import type { Notify } from './run-monitor.js';
 import type { Source } from './source.js';

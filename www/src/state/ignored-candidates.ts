@@ -1,7 +1,7 @@
 import { ROLE } from '../engine/frame.js';
-import { hasBit } from '../model/configurations.js';
+import { hasBit } from '../model/cluster/configurations.js';
+import type { ClusterMembership } from '../model/cluster/membership.js';
 import { type Frame, type FrameServer, leaderOf, type RuleView } from '../model/index.js';
-import type { ClusterMembership } from '../model/membership.js';
 
 /**
  * Leaves out the removed servers whose campaigns have no effect: no member votes for them, and no leaderless member has

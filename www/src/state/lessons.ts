@@ -1,6 +1,6 @@
 import type { Run } from '../engine/run.js';
+import type { Story } from '../model/figure/story.js';
 import type { Words } from '../model/index.js';
-import type { Story } from '../model/story.js';
 
 /** What is known of a run that belongs to a built-in lesson. */
 export interface RunLesson {

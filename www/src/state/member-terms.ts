@@ -1,9 +1,9 @@
 // The bands of terms in free play. The timeline, the diagram's overview and the client history all take them from here.
 
 import { atHead, type Run } from '../engine/run.js';
+import { stateAt } from '../model/events/step-events.js';
+import { type TermStart, termStarts } from '../model/events/terms.js';
 import type { EventView, Marker } from '../model/index.js';
-import { stateAt } from '../model/step-events.js';
-import { type TermStart, termStarts } from '../model/terms.js';
 
 /** The most events that one query returns. */
 const MAX_EVENTS = 1_000_000;

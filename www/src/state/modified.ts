@@ -1,6 +1,6 @@
 import type { Run } from '../engine/run.js';
+import { isSafetyRule } from '../model/cluster/rules.js';
 import type { Marker, RuleView, Scenario } from '../model/index.js';
-import { isSafetyRule } from '../model/rules.js';
 import { markersOf } from './marker-feed.js';
 
 /** The facts about a run that tell whether any safety rule was off. */

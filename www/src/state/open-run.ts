@@ -2,7 +2,7 @@ import { untracked } from '@preact/signals-core';
 import type { Run } from '../engine/run.js';
 import { onSeekAhead } from '../engine/seek-ahead.js';
 import { onSettledChange } from '../engine/settled-change.js';
-import type { Hit } from '../model/breakpoints.js';
+import type { Hit } from '../model/lab/breakpoints.js';
 import { type Going, Player } from '../player.js';
 import { PlayableRun } from './playable.js';
 import { RunMonitor } from './run-monitor.js';

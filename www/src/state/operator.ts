@@ -1,6 +1,6 @@
 import { type Cluster, MEMBER, ROLE } from '../engine.js';
+import { isRuleOn } from '../model/cluster/majority.js';
 import { type Action, type Frame, leaderOf } from '../model/index.js';
-import { isRuleOn } from '../model/majority.js';
 import type { MembershipGoal } from '../model/sandbox.js';
 
 /** Simulated time between two requests of the automatic client. */

@@ -1,7 +1,12 @@
 import type { Run } from '../engine/run.js';
-import { type Configuration, configurationIndexes, initialConfiguration, isVoter } from '../model/configurations.js';
+import {
+  type Configuration,
+  configurationIndexes,
+  initialConfiguration,
+  isVoter,
+} from '../model/cluster/configurations.js';
+import { readMembership } from '../model/cluster/membership.js';
 import type { EventView, Frame, Marker } from '../model/index.js';
-import { readMembership } from '../model/membership.js';
 import type { Commit, Election, Quorums } from '../model/stage-facts.js';
 
 export interface EventSource {

@@ -4,13 +4,13 @@
 import { signal } from '@preact/signals-core';
 import { completeEngine } from '../engine/loading/module.js';
 import type { Run } from '../engine/run.js';
-import { checkAllow, parseAllow } from '../model/allow.js';
+import { checkAllow, parseAllow } from '../model/figure/allow.js';
+import { type Position, startOf } from '../model/figure/story.js';
 import type { FrameServer } from '../model/index.js';
-import { type Position, startOf } from '../model/story.js';
+import { type ButtonLine, buttonsIn, changeMembership } from '../model/text-form/parser/button-line.js';
 import { checkPlayable } from '../moves/check.js';
 import { type MoveRequest, moveOn, whyUnavailable } from '../moves/offer.js';
 import type { Narration } from '../narration/moves/narrate.js';
-import { type ButtonLine, buttonsIn, changeMembership } from '../text-form/button-line.js';
 import { failureOf, isLoadFailure, loadModule } from './failure.js';
 import type { MovePlayback, Original } from './playback/moves.js';
 import type { Playback } from './playback/playback.js';

@@ -3,10 +3,10 @@
 import { decodeLink } from '../engine/formats/link.js';
 import { engineError } from '../engine/reasons.js';
 import type { Run } from '../engine/run.js';
-import { displayOf, withDisplay } from '../model/display.js';
-import type { FigureOptions } from '../model/figure.js';
-import { DATA_URL, sourceKey, unzipped } from '../recorded/figure-file.js';
-import { RecordedRun } from '../recorded/recorded-run.js';
+import { displayOf, withDisplay } from '../model/figure/display.js';
+import type { FigureOptions } from '../model/figure/figure.js';
+import { DATA_URL, sourceKey, unzipped } from '../model/recorded/figure-file.js';
+import { RecordedRun } from '../model/recorded/recorded-run.js';
 import { readText } from '../util/decode.js';
 import { packedRun, textOf } from './built-in-runs.js';
 import { download } from './download.js';

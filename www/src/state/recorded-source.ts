@@ -1,6 +1,6 @@
 import '../engine/wording/catalog.js';
 import { pageError } from '../model/reasons.js';
-import { RecordedRun } from '../recorded/recorded-run.js';
+import { RecordedRun } from '../model/recorded/recorded-run.js';
 import { withRecordedStory } from './story/recorded-story.js';
 
 /**

@@ -1,9 +1,9 @@
 // Whether a recorded run can stand in for the engine in a figure, and where it opens.
 
 import { can } from '../engine/run.js';
-import { type FigureOptions, viewsIn } from '../model/figure.js';
-import { timeIn } from '../model/story.js';
-import type { RecordedRun } from '../recorded/recorded-run.js';
+import { type FigureOptions, viewsIn } from '../model/figure/figure.js';
+import { timeIn } from '../model/figure/story.js';
+import type { RecordedRun } from '../model/recorded/recorded-run.js';
 import { withRecordedStory } from './story/recorded-story.js';
 
 /** Whether the run has what the figure's views need, and lasts as long as the figure. */

@@ -2,10 +2,10 @@
 
 import { expect, onTestFinished, test } from 'vitest';
 import { Cluster, type ClusterConfig, ROLE } from '../engine.js';
+import { readMembership } from '../model/cluster/membership.js';
+import { PRESETS } from '../model/cluster/presets.js';
+import { type TermStart, termStarts } from '../model/events/terms.js';
 import { countBits, leaderOf } from '../model/index.js';
-import { readMembership } from '../model/membership.js';
-import { PRESETS } from '../model/presets.js';
-import { type TermStart, termStarts } from '../model/terms.js';
 import { isOffered, whyNotOffered } from '../moves/staging/offer.js';
 import { withoutIgnoredCandidates } from './ignored-candidates.js';
 import { markersOf } from './marker-feed.js';

@@ -1,7 +1,7 @@
 import { can, type Run } from '../engine/run.js';
+import { timeIn } from '../model/figure/story.js';
 import { pageError } from '../model/reasons.js';
 import { selectionIn } from '../model/selection.js';
-import { timeIn } from '../model/story.js';
 import { loadModule } from './failure.js';
 import { hasEngine } from './has-engine.js';
 import { Loading } from './loading.js';

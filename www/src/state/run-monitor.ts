@@ -1,7 +1,7 @@
 import { can, type Run } from '../engine/run.js';
 import type { CoreStrings } from '../i18n/index.js';
-import type { Hit } from '../model/breakpoints.js';
 import { leaderOf } from '../model/index.js';
+import type { Hit } from '../model/lab/breakpoints.js';
 import type { Layout, Tab } from '../model/tabs.js';
 import type { MoveRequest } from '../moves/offer.js';
 

@@ -1,7 +1,7 @@
 import { can, type Run } from '../engine/run.js';
 import { withPanelWords } from '../i18n/index.js';
-import type { Commands } from '../model/commands.js';
-import type { HistoryFile } from '../model/history-file.js';
+import type { HistoryFile } from '../model/clients/history-file.js';
+import type { Commands } from '../model/commands/commands.js';
 import { errorText } from './failure.js';
 import type { Loading } from './loading.js';
 import type { RecentRuns } from './session/recent-runs.js';

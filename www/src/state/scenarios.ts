@@ -1,5 +1,5 @@
 import { closestName } from '../engine/spelling.js';
-import type { Lesson } from '../model/lesson.js';
+import type { Lesson } from '../model/lessons/lesson.js';
 import { pageError } from '../model/reasons.js';
 import { loadModule } from './failure.js';
 

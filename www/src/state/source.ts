@@ -2,11 +2,11 @@ import stripJsonComments from 'strip-json-comments';
 import { withReason } from '../engine/failure.js';
 import { can, type Run } from '../engine/run.js';
 import { Cluster, type ClusterConfig, MAX_SERVERS } from '../engine.js';
-import { displayIn, withDisplay } from '../model/display.js';
-import { isPreset, PRESETS, SPARES } from '../model/presets.js';
+import { isPreset, PRESETS, SPARES } from '../model/cluster/presets.js';
+import { displayIn, withDisplay } from '../model/figure/display.js';
 import { pageError } from '../model/reasons.js';
-import type { CompiledLine } from '../text-form/script.js';
-import { DEFAULT_VERSION } from '../text-form/versions.js';
+import { DEFAULT_VERSION } from '../model/text-form/compiler/versions.js';
+import type { CompiledLine } from '../model/text-form/script.js';
 import { readText } from '../util/decode.js';
 import { parseJsonc } from '../util/json.js';
 import { download } from './download.js';
@@ -177,7 +177,7 @@ export function isTextFormInPlace(script: string): boolean {
 async function openInPlace(script: string, source: Source): Promise<Run> {
   if (isTextFormInPlace(script)) return openTextForm(script, source);
   const text = script.trim();
-  if (ONE_COMMENT.test(text)) (await loadModule(import('../text-form/index.js'))).refuseJoinedComment(text);
+  if (ONE_COMMENT.test(text)) (await loadModule(import('../model/text-form/index.js'))).refuseJoinedComment(text);
   const parsed = LINK.test(text) ? null : parseJson(text);
   if (!isScenario(parsed)) return openText(text, source);
   return openScenario(JSON.stringify({ ...SCENARIO_DEFAULTS, ...parsed }), source);
@@ -194,7 +194,7 @@ async function openTextForm(text: string, source: Source, isInPlace = true): Pro
     withoutButtons,
     refuseButtons,
     ignoredAllow,
-  } = await loadModule(import('../text-form/index.js'));
+  } = await loadModule(import('../model/text-form/index.js'));
   const read = isInPlace ? { text, warnings: [] } : withoutButtons(text);
   const parsed = parseText(read.text);
   const { settings, statements } = parsed;

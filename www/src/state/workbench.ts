@@ -1,7 +1,7 @@
 import { can, type Run } from '../engine/run.js';
 import { type Strings, withAllWords } from '../i18n/index.js';
+import type { TermStart } from '../model/events/terms.js';
 import { foldMoves } from '../model/move-notes.js';
-import type { TermStart } from '../model/terms.js';
 import { AuthorState } from './author-state.js';
 import { BranchBook } from './branches.js';
 import { Breakpoints } from './breakpoints.js';

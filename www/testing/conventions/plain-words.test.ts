@@ -82,7 +82,7 @@ const SOURCES: [what: string, paths: string[], filter: Filter][] = [
       ...files('www/src/', '.ts', false),
       ...['www/src/devtools/', 'www/src/engine/'].flatMap((folder) => files(folder, '.ts')),
       ...[
-        'model/breakpoints',
+        'model/lab/breakpoints',
         'model/index',
         'course/grader/interface',
         'course/grader/types',

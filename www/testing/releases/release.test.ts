@@ -14,10 +14,10 @@ import { readChallenge } from '../../src/course/challenge/read.js';
 import { exerciseSet } from '../../src/course/exercises/exercises.js';
 import * as devtools from '../../src/devtools.js';
 import * as engine from '../../src/engine.js';
+import { RecordedRun } from '../../src/model/recorded/recorded-run.js';
+import { optionsIn } from '../../src/model/text-form/options.js';
 import * as node from '../../src/node.js';
 import { compile } from '../../src/publish/markdown/recorder.js';
-import { RecordedRun } from '../../src/recorded/recorded-run.js';
-import { optionsIn } from '../../src/text-form/options.js';
 import * as workshop from '../../src/workshop.js';
 import { fixture, RELEASES, rows } from '../examples.js';
 

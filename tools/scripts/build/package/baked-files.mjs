@@ -34,7 +34,7 @@ export const ALL_PARTS = {
   // An author's buttons, with the parser of the text form.
   buttons: ['state/playback/press-buttons'],
   // The first download of a figure that needs the engine, besides the wasm.
-  live: ['shell/application', 'i18n/en/index', 'engine/loading/module', 'text-form/index'],
+  live: ['shell/application', 'i18n/en/index', 'engine/loading/module', 'model/text-form/index'],
 };
 
 /**

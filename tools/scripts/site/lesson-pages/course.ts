@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import type { Scenario } from '../../../../www/src/model/index.js';
-import type { Bilingual, Lesson } from '../../../../www/src/model/lesson.js';
+import type { Bilingual, Lesson } from '../../../../www/src/model/lessons/lesson.js';
 import { at } from '../../build/paths.mjs';
 import { type Heading, type Puzzle, readPuzzles, readTask } from '../challenge-files.mjs';
 import { readCurriculum, readHeading } from '../course.mjs';

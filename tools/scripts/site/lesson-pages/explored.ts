@@ -3,7 +3,7 @@
 import { variantOf } from '../../../../www/app/lesson/address.js';
 import { valueAt } from '../../../../www/app/lesson/patch.js';
 import type { Scenario, ScriptStep } from '../../../../www/src/model/index.js';
-import type { Exploration } from '../../../../www/src/model/lesson.js';
+import type { Exploration } from '../../../../www/src/model/lessons/lesson.js';
 
 /** The explored run without its expectations, which other values would contradict. Throws if a slider names no number in it. */
 export function exploredScenario(base: Scenario, { run = 'main', sliders }: Exploration): Scenario {

@@ -7,7 +7,7 @@ import { type LessonWords, WORDS } from '../../../../www/app/lesson/words.js';
 import { en } from '../../../../www/src/i18n/en/index.js';
 import type { Language } from '../../../../www/src/i18n/index.js';
 import { zh } from '../../../../www/src/i18n/zh/index.js';
-import { parseHighlight } from '../../../../www/src/model/highlight.js';
+import { parseHighlight } from '../../../../www/src/model/figure/highlight.js';
 import type { RuleName, Scenario, Words } from '../../../../www/src/model/index.js';
 import {
   type Exploration,
@@ -16,8 +16,8 @@ import {
   plainText,
   type Step,
   versusOf,
-} from '../../../../www/src/model/lesson.js';
-import { type MainView, mainViewOf } from '../../../../www/src/model/main-view.js';
+} from '../../../../www/src/model/lessons/lesson.js';
+import { type MainView, mainViewOf } from '../../../../www/src/model/lessons/main-view.js';
 import { splitTitle, type Term } from '../course.mjs';
 import { icon } from '../icons.mjs';
 import { escapeHtml, LANGUAGE_TAGS, learnPath, pageHead, siteBar } from '../page.mjs';

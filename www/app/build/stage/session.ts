@@ -3,7 +3,7 @@ import { calmTrial } from '../../../src/course/grader/tests.js';
 import type { Action, Failure, Recording, Source, Stage, Trial } from '../../../src/course/grader/types.js';
 import type { Run } from '../../../src/engine/run.js';
 import { languageIn } from '../../../src/i18n/index.js';
-import { RecordedRun } from '../../../src/recorded/recorded-run.js';
+import { RecordedRun } from '../../../src/model/recorded/recorded-run.js';
 import type { Store } from '../../../src/state/store.js';
 import { newRunView } from '../../../src/state/ui-state.js';
 import { type Runner, RunnerError } from '../runner/client.js';

@@ -1,6 +1,6 @@
 import type { Action } from '../../../src/course/grader/types.js';
 import { languageIn, type Strings } from '../../../src/i18n/index.js';
-import { COMMAND_EVENT, type Command } from '../../../src/model/commands.js';
+import { COMMAND_EVENT, type Command } from '../../../src/model/commands/commands.js';
 import { leaderOf } from '../../../src/model/index.js';
 import * as stage from '../../../src/panels/stage/panel.js';
 import { allPanels, allStyles } from '../../../src/shell/application.js';

@@ -1,6 +1,6 @@
 // A copy of the figure outside the viewport. It never plays: it is moved from place to place and drawn.
 
-import type { Story } from '../../../src/model/story.js';
+import type { Story } from '../../../src/model/figure/story.js';
 import type { RaftPlayground } from '../../../src/raft-playground.js';
 import { captureDrawing, type FigureViews, waitForLayout } from '../../../src/shell/figure-export.js';
 import { errorText } from '../../../src/state/failure.js';

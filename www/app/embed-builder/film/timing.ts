@@ -1,6 +1,6 @@
 // Which places of a story become frames, and how long each is shown.
 
-import { endOf, type Story } from '../../../src/model/story.js';
+import { endOf, type Story } from '../../../src/model/figure/story.js';
 import { readingMs } from '../../../src/state/story/story-player.js';
 
 export const VIDEO_FRAME_MS = 40;

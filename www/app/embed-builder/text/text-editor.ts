@@ -4,9 +4,9 @@ import { acceptCompletion, autocompletion, type CompletionSource } from '@codemi
 import { history, historyKeymap, isolateHistory, standardKeymap } from '@codemirror/commands';
 import { Compartment, EditorState, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers, WidgetType } from '@codemirror/view';
-import { suggest } from '../../../src/text-form/completion.js';
-import { withoutFence } from '../../../src/text-form/editing.js';
-import { tokensOf } from '../../../src/text-form/tokens.js';
+import { suggest } from '../../../src/model/text-form/completion.js';
+import { withoutFence } from '../../../src/model/text-form/editing.js';
+import { tokensOf } from '../../../src/model/text-form/parser/tokens.js';
 import { insertTypedText } from '../../../src/ui/typed-text.js';
 import { THEME } from '../../build/editor-theme.js';
 import type { Problem } from './problems.js';

@@ -1,8 +1,8 @@
 import { RaftError } from '../../engine/error.js';
 import { STATUS } from '../../engine/frame.js';
 import type { RunWith } from '../../engine/run.js';
+import type { Position } from '../../model/figure/story.js';
 import { pageError } from '../../model/reasons.js';
-import type { Position } from '../../model/story.js';
 import { countedMoves, holdEndMs, isMetBy, observed, type Progress, progressAt } from './goal.js';
 import { inFlight, offeredActions } from './offer.js';
 import { actionOf, contains, isSameMove, normalized } from './patterns.js';

@@ -2,7 +2,7 @@
 
 import type { BaselineRun } from '../../engine/baseline-run.js';
 import { can } from '../../engine/run.js';
-import type { Bilingual } from '../../model/lesson.js';
+import type { Bilingual } from '../../model/lessons/lesson.js';
 import { baselineState, raftState } from '../describe.js';
 import { Attempt } from './attempt.js';
 import { scoreOf } from './score.js';

@@ -8,7 +8,7 @@ import { readLesson } from '../../../../tools/scripts/site/lesson-files.mjs';
 import { untaughtAt } from '../../../../tools/scripts/site/path.mjs';
 import { can } from '../../engine/run.js';
 import { countBits, ROLE_NAMES } from '../../model/index.js';
-import type { Lesson } from '../../model/lesson.js';
+import type { Lesson } from '../../model/lessons/lesson.js';
 import { Attempt } from './attempt.js';
 import { checkedChallenge } from './shape.js';
 

@@ -2,7 +2,7 @@
 
 import * as is from '../../engine/arguments.js';
 import { rule } from '../../engine/shapes.js';
-import type { Bilingual } from '../../model/lesson.js';
+import type { Bilingual } from '../../model/lessons/lesson.js';
 import { MOVE_TYPES } from './patterns.js';
 import { type Challenge, LEVELS, type Move } from './types.js';
 

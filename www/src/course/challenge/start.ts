@@ -3,7 +3,7 @@
 import { refuse } from '../../engine/arguments.js';
 import { Cluster } from '../../engine.js';
 import type { Scenario } from '../../model/index.js';
-import { type Anchor, runKey } from '../../model/lesson.js';
+import { type Anchor, runKey } from '../../model/lessons/lesson.js';
 import { pageError } from '../../model/reasons.js';
 import { loadModule } from '../../state/failure.js';
 import { baselineJson, lessonOf, scenarioJson, scenarioNames } from '../../state/scenarios.js';

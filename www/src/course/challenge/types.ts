@@ -1,8 +1,8 @@
 // The challenge format, version 1, as `checkedChallenge` returns it. docs/challenges.md describes it for authors.
 
+import type { Position } from '../../model/figure/story.js';
 import type { Action, Condition, RuleName, Scenario } from '../../model/index.js';
-import type { Bilingual } from '../../model/lesson.js';
-import type { Position } from '../../model/story.js';
+import type { Bilingual } from '../../model/lessons/lesson.js';
 
 export const LEVELS = ['easy', 'medium', 'hard'] as const;
 

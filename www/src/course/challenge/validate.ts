@@ -5,7 +5,7 @@ import { failureOf, RaftError } from '../../engine/error.js';
 import { withoutPlace } from '../../engine/failure.js';
 import { can } from '../../engine/run.js';
 import { EVENT_KINDS } from '../../engine/views.js';
-import { parseHighlight } from '../../model/highlight.js';
+import { parseHighlight } from '../../model/figure/highlight.js';
 import type { Action, ScriptStep } from '../../model/index.js';
 import { pageError } from '../../model/reasons.js';
 import { Attempt } from './attempt.js';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { STALE_APPEND, STARTED, traceOf } from '../../../testing/go-traces.js';
 import { chineseEvent } from '../../i18n/zh/events.js';
-import { displayOf } from '../../model/display.js';
+import { displayOf } from '../../model/figure/display.js';
+import { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { History } from '../../panels/diagram/history.js';
-import { RecordedRun } from '../../recorded/recorded-run.js';
 import { recordLabRun } from './record.js';
 import type { Line } from './trace.js';
 

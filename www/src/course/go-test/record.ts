@@ -1,8 +1,8 @@
 // Writes a Go lab's trace as a recorded run, with every change of state and the messages of the last seconds.
 
 import { MAX_SERVERS } from '../../engine/arguments.js';
-import type { Target } from '../../model/highlight.js';
-import { RunWriter } from '../../recorded/writer.js';
+import type { Target } from '../../model/figure/highlight.js';
+import { RunWriter } from '../../model/recorded/writer.js';
 import { lastMessages, withMoves } from './packets.js';
 import { Replay } from './replay.js';
 import { type Line, parseTrace, unsigned, withoutCleanup } from './trace.js';

@@ -2,8 +2,8 @@
 
 import type { EventData } from '../../engine/catalog/types.js';
 import type { Words } from '../../model/index.js';
-import type { GivenEvent } from '../../recorded/format.js';
-import type { GivenStep } from '../../recorded/writer.js';
+import type { GivenEvent } from '../../model/recorded/format.js';
+import type { GivenStep } from '../../model/recorded/writer.js';
 import type { Move, Packet } from './packets.js';
 import { removalSentence, roleSentence } from './sentences.js';
 import { Server } from './server.js';

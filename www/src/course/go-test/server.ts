@@ -1,6 +1,6 @@
 // What a trace says about one server.
 
-import type { GivenState } from '../../recorded/format.js';
+import type { GivenState } from '../../model/recorded/format.js';
 import { type Line, unsigned } from './trace.js';
 
 type ServerState = NonNullable<NonNullable<GivenState['servers']>[number]>;

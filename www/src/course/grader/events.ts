@@ -1,7 +1,7 @@
 // Derives the events of a step, and their causes. The learner emits none: they follow from the state before and after a call.
 
 import type { EventData, MessageData } from '../../engine/catalog/types.js';
-import type { GivenEvent } from '../../recorded/format.js';
+import type { GivenEvent } from '../../model/recorded/format.js';
 import { firstAdded, firstRemoved, holds, isFromLeader, termAt } from './simulation/log.js';
 import type { Link } from './simulation/network.js';
 import { isCount, ownFields } from './simulation/validate.js';

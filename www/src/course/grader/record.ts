@@ -1,8 +1,8 @@
 // Writes a trial as a recorded run, which the stage, the logs, the events and the diagram can show.
 
 import { INVARIANTS } from '../../engine/catalog/names.js';
-import type { GivenState } from '../../recorded/format.js';
-import { type GivenStep, RunWriter } from '../../recorded/writer.js';
+import type { GivenState } from '../../model/recorded/format.js';
+import { type GivenStep, RunWriter } from '../../model/recorded/writer.js';
 import { Events } from './events.js';
 import { compile, planOf } from './replay.js';
 import { examine } from './run.js';

@@ -4,12 +4,19 @@ import { BaselineRun } from '../../engine/baseline-run.js';
 import { ContrastCluster } from '../../engine/contrast.js';
 import type { Run } from '../../engine/run.js';
 import { Cluster } from '../../engine.js';
-import { hasMessage, type Target, targetsOf } from '../../model/highlight.js';
+import { recentOperations } from '../../model/clients/requests.js';
+import { hasMessage, type Target, targetsOf } from '../../model/figure/highlight.js';
+import { hasReached, type Moment, type Story } from '../../model/figure/story.js';
 import type { Scenario } from '../../model/index.js';
 import { KIND_NAMES } from '../../model/index.js';
-import { type Bilingual, type Lesson, type LessonRun, plainText, runKey, versusOf } from '../../model/lesson.js';
-import { recentOperations } from '../../model/requests.js';
-import { hasReached, type Moment, type Story } from '../../model/story.js';
+import {
+  type Bilingual,
+  type Lesson,
+  type LessonRun,
+  plainText,
+  runKey,
+  versusOf,
+} from '../../model/lessons/lesson.js';
 import { subjectOf } from '../../panels/algorithm/moment.js';
 import { DRAWINGS } from '../../panels/drawings/registry.js';
 import { Losses } from '../../panels/stage/losses.js';

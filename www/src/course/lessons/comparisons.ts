@@ -1,14 +1,14 @@
 // Checks that each pair of a lesson's runs has a comparison, and that its pictures show what its verdicts say.
 
 import type { Run } from '../../engine/run.js';
-import { factLine, factOf, operationOf } from '../../model/comparison.js';
-import { type ComparisonViews, comparisonViews, viewOfFact } from '../../model/comparison-views.js';
-import { type Highlight, parseHighlight, reveals, targetsOf } from '../../model/highlight.js';
-import { isSafetyProperty } from '../../model/invariants.js';
-import { type Bilingual, type Comparison, type Lesson, versusOf } from '../../model/lesson.js';
-import { recentOperations } from '../../model/requests.js';
-import { staleReads } from '../../model/stale-reads.js';
-import type { Moment } from '../../model/story.js';
+import { recentOperations } from '../../model/clients/requests.js';
+import { staleReads } from '../../model/clients/stale-reads.js';
+import { isSafetyProperty } from '../../model/cluster/invariants.js';
+import { type Highlight, parseHighlight, reveals, targetsOf } from '../../model/figure/highlight.js';
+import type { Moment } from '../../model/figure/story.js';
+import { factLine, factOf, operationOf } from '../../model/lessons/comparison.js';
+import { type ComparisonViews, comparisonViews, viewOfFact } from '../../model/lessons/comparison-views.js';
+import { type Bilingual, type Comparison, type Lesson, versusOf } from '../../model/lessons/lesson.js';
 import { readData } from '../../panels/stage/facts.js';
 import type { OpenedRun } from './check.js';
 

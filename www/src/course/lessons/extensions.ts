@@ -1,7 +1,7 @@
 // The extensions that are on by default and change how the paper's Raft elects a leader.
 
 import type { Scenario } from '../../model/index.js';
-import type { Bilingual, LessonRun } from '../../model/lesson.js';
+import type { Bilingual, LessonRun } from '../../model/lessons/lesson.js';
 
 /** How a text names each. Both languages use the English names, except for 粘性. */
 const NAMES = {

@@ -10,7 +10,7 @@ import { openCluster } from '../../../testing/open-cluster.js';
 import { testSample } from '../../../testing/sample.js';
 import { en } from '../../i18n/en/index.js';
 import { appearance, countBits } from '../../model/index.js';
-import { type LessonRun, type Step, versusOf } from '../../model/lesson.js';
+import { type LessonRun, type Step, versusOf } from '../../model/lessons/lesson.js';
 import { lessonFor } from '../../state/lessons.js';
 import { scenarioNames } from '../../state/scenarios.js';
 import type { Source } from '../../state/source.js';

@@ -1,7 +1,7 @@
 import * as is from '../../engine/arguments.js';
 import { ALGORITHM_RULES } from '../../model/algorithm/rules.js';
-import { EXTRA_VIEWS, FACTS, type Lesson } from '../../model/lesson.js';
-import { MAIN_VIEWS } from '../../model/main-view.js';
+import { EXTRA_VIEWS, FACTS, type Lesson } from '../../model/lessons/lesson.js';
+import { MAIN_VIEWS } from '../../model/lessons/main-view.js';
 
 const text = is.longText(2_000);
 const words = { en: text, zh: text };

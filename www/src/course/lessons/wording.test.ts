@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readCurriculum } from '../../../../tools/scripts/site/course.mjs';
 import { readLesson } from '../../../../tools/scripts/site/lesson-files.mjs';
-import { parseHighlight } from '../../model/highlight.js';
-import type { Lesson, Prediction } from '../../model/lesson.js';
-import { mainViewOf } from '../../model/main-view.js';
+import { parseHighlight } from '../../model/figure/highlight.js';
+import type { Lesson, Prediction } from '../../model/lessons/lesson.js';
+import { mainViewOf } from '../../model/lessons/main-view.js';
 
 const IDS: string[] = readCurriculum().chapters.flatMap(({ lessons }) => lessons);
 const asked = IDS.flatMap((id) => Object.values((readLesson(id) as Lesson).runs))

@@ -1,5 +1,5 @@
-import type { Bound, BreakWhen, EventGroup, EventKindName } from '../../model/breakpoints.js';
 import type { Condition } from '../../model/index.js';
+import type { Bound, BreakWhen, EventGroup, EventKindName } from '../../model/lab/breakpoints.js';
 
 const KINDS: Record<EventKindName, string> = {
   becomeLeader: 'becomes leader',

@@ -1,5 +1,5 @@
 import { englishBlock } from '../../engine/wording/events.js';
-import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../model/extra-timeouts.js';
+import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../model/events/extra-timeouts.js';
 import type { Absence, Finding, Missing, UnknownCommit } from '../../model/findings.js';
 
 /** The end of a sentence that says that a server waits longer. */

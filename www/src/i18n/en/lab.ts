@@ -1,5 +1,5 @@
-import type { Bound } from '../../model/explorer.js';
 import type { Style } from '../../model/index.js';
+import type { Bound } from '../../model/lab/explorer.js';
 import { decimal } from '../numbers.js';
 
 const number = (value: number): string => decimal(value);

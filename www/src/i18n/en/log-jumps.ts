@@ -1,4 +1,4 @@
-import type { Reference } from '../../model/log-cells.js';
+import type { Reference } from '../../model/logs/log-cells.js';
 
 /** Strings of the logs' controls, such as the form that goes to an index. */
 export const logJumps = {

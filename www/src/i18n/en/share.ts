@@ -1,5 +1,5 @@
+import type { MarkKind } from '../../model/events/timeline-marks.js';
 import type { ExportFormat } from '../../model/index.js';
-import type { MarkKind } from '../../model/timeline-marks.js';
 import { decimal } from '../numbers.js';
 
 /** Strings of the Share dialog and of opening files. */

@@ -1,4 +1,4 @@
-import type { Anomaly } from '../../model/anomaly.js';
+import type { Anomaly } from '../../model/clients/anomaly.js';
 
 /** Strings of the violation card. */
 export const violations = {

@@ -1,5 +1,5 @@
-import type { Bound, BreakWhen, EventGroup, EventKindName } from '../../model/breakpoints.js';
 import type { Condition } from '../../model/index.js';
+import type { Bound, BreakWhen, EventGroup, EventKindName } from '../../model/lab/breakpoints.js';
 import type { breakpoints as words } from '../en/breakpoints.js';
 import { chineseCondition } from './conditions.js';
 

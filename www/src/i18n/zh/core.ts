@@ -1,6 +1,6 @@
-import type { Hit } from '../../model/breakpoints.js';
+import type { Mark } from '../../model/events/timeline-marks.js';
 import type { Appearance, FrameMessage, FrameServer, RuleName, Words } from '../../model/index.js';
-import type { Mark } from '../../model/timeline-marks.js';
+import type { Hit } from '../../model/lab/breakpoints.js';
 import type { core as english } from '../en/core.js';
 import { decimal, tenths } from '../numbers.js';
 import { figure } from './figure.js';

@@ -1,4 +1,4 @@
-import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../model/extra-timeouts.js';
+import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../model/events/extra-timeouts.js';
 import type { Absence, Finding, Missing, UnknownCommit } from '../../model/findings.js';
 import { chineseBlock } from './events.js';
 

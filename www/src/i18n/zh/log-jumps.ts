@@ -1,4 +1,4 @@
-import type { Reference } from '../../model/log-cells.js';
+import type { Reference } from '../../model/logs/log-cells.js';
 import type { Strings } from '../index.js';
 
 /** 在日志中跳转。 */

@@ -1,4 +1,4 @@
-import type { Cell, Mark, Reference } from '../../model/log-cells.js';
+import type { Cell, Mark, Reference } from '../../model/logs/log-cells.js';
 import type { Strings } from '../index.js';
 
 /** 日志。 */

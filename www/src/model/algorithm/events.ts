@@ -1,8 +1,8 @@
 // Maps each event to the rules that caused it. `messages.ts` handles the events that can only be explained with their request.
 
 import type { EventView } from '../../engine.js';
-import { causeOfExtraTimeout, isExtraTimeout } from '../extra-timeouts.js';
-import { isSpareIn } from '../spares.js';
+import { isSpareIn } from '../cluster/spares.js';
+import { causeOfExtraTimeout, isExtraTimeout } from '../events/extra-timeouts.js';
 import type { Place } from './anchors.js';
 import type { EventOf, Handling } from './handling.js';
 import { findIgnoreLine, findRefusalLine } from './refusals.js';

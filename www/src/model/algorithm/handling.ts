@@ -1,7 +1,7 @@
 // Splits a step into the inputs that its nodes handled, and reads what the engine reports about each.
 
 import type { Cluster, EventKind, EventView, MessageView, ServerView } from '../../engine.js';
-import { isExtraTimeout } from '../extra-timeouts.js';
+import { isExtraTimeout } from '../events/extra-timeouts.js';
 import type { RuleName } from '../index.js';
 import type { Input } from './types.js';
 

@@ -2,7 +2,7 @@
 
 import type { IgnoreReason, Refusal } from '../../engine/catalog/types.js';
 import type { MessageKind } from '../../engine.js';
-import type { ExtraTimeoutCause } from '../extra-timeouts.js';
+import type { ExtraTimeoutCause } from '../events/extra-timeouts.js';
 import type { RuleName } from '../index.js';
 
 /** The boxes of Figures 2 and 13 of the paper, then what this core adds. */

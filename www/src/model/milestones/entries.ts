@@ -1,8 +1,8 @@
 // What becomes of the entries of writes, and of logs as a whole: commits, removals and snapshots.
 
 import type { Run, RunState } from '../../engine/run.js';
-import { entryIn } from '../entry-history.js';
-import { stateAt } from '../step-events.js';
+import { stateAt } from '../events/step-events.js';
+import { entryIn } from '../logs/entry-history.js';
 import type { Emit, EntryId, Handlers, Leaders, ReadEvent, WriteEntry } from './types.js';
 
 /** This many of the latest committed entries are watched for a removal. */

@@ -2,9 +2,9 @@
 
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { entryIn } from '../entry-history.js';
-import { isRuleOn } from '../majority.js';
-import { stateAt } from '../step-events.js';
+import { isRuleOn } from '../cluster/majority.js';
+import { stateAt } from '../events/step-events.js';
+import { entryIn } from '../logs/entry-history.js';
 import { readEntries } from './entries.js';
 import { readLeadership } from './leadership.js';
 import { readRequests } from './requests.js';

@@ -5,7 +5,7 @@ import { randomSandboxAction } from '../../../testing/random-actions.js';
 import { testSample } from '../../../testing/sample.js';
 import { Random } from '../../course/exercises/random.js';
 import { Cluster, RaftError, ROLE, STATUS } from '../../engine.js';
-import { entryIn } from '../entry-history.js';
+import { entryIn } from '../logs/entry-history.js';
 import { isWrite, Milestones, type MilestoneType, milestonesAround, type WriteEntry } from './index.js';
 
 const TYPES =

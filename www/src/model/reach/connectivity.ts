@@ -2,10 +2,10 @@
 
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { RunState } from '../../engine/run.js';
-import { type Configuration, isMember, isVoter } from '../configurations.js';
+import { type Configuration, isMember, isVoter } from '../cluster/configurations.js';
+import { hasMajorityRule, isRuleOn, weakestCount } from '../cluster/majority.js';
+import { type ClusterMembership, readMembership } from '../cluster/membership.js';
 import { type Frame, type FrameServer, isSpare } from '../index.js';
-import { hasMajorityRule, isRuleOn, weakestCount } from '../majority.js';
-import { type ClusterMembership, readMembership } from '../membership.js';
 import { carriesMessages } from './links.js';
 
 export const isUp = ({ status }: FrameServer): boolean => status === STATUS.up;

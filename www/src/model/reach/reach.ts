@@ -1,9 +1,9 @@
 // Who reaches whom, for everything that puts it into words: with cuts, held links, total loss and later terms.
 
 import type { Run, RunState } from '../../engine/run.js';
-import { isMember } from '../configurations.js';
+import { isMember } from '../cluster/configurations.js';
+import { isQuorum, isRuleOn } from '../cluster/majority.js';
 import type { FrameServer } from '../index.js';
-import { isQuorum, isRuleOn } from '../majority.js';
 import { Connectivity, isUp, quorumRulesOf } from './connectivity.js';
 import { canFollow, carriesMessages, exchangeMessages, type LinkTest } from './links.js';
 import { totalLossAt } from './total-loss.js';

@@ -3,9 +3,9 @@
 import type { Cluster } from '../../engine/cluster.js';
 import { type Frame, type FrameMessage, MESSAGE_KIND, ROLE } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
+import { longestTimeoutMs } from '../../model/cluster/timeouts.js';
+import { eventsOfStep, isVisibleStep, stateAt } from '../../model/events/step-events.js';
 import type { Action, EventView } from '../../model/index.js';
-import { eventsOfStep, isVisibleStep, stateAt } from '../../model/step-events.js';
-import { longestTimeoutMs } from '../../model/timeouts.js';
 import { IgnoredCampaigns, isOutside } from './removed-campaigns.js';
 import { reaches, snapshotStageOf } from './snapshot-stages.js';
 

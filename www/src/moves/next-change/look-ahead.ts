@@ -3,14 +3,14 @@
 import { Cluster } from '../../engine/cluster.js';
 import { MESSAGE_KIND } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { mayCampaign } from '../../model/campaigns.js';
-import { isMember } from '../../model/configurations.js';
+import { recentOperations } from '../../model/clients/requests.js';
+import { mayCampaign } from '../../model/cluster/campaigns.js';
+import { isMember } from '../../model/cluster/configurations.js';
+import { isRuleOn } from '../../model/cluster/majority.js';
+import { longestTimeoutMs } from '../../model/cluster/timeouts.js';
 import { type FrameServer, isSpare } from '../../model/index.js';
-import { isRuleOn } from '../../model/majority.js';
 import { compareLogs, isUp } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
-import { recentOperations } from '../../model/requests.js';
-import { longestTimeoutMs } from '../../model/timeouts.js';
 import { lastChange } from './changes.js';
 import { CAMPAIGNS, REPLICATION } from './removed-campaigns.js';
 

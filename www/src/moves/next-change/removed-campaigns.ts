@@ -2,11 +2,11 @@
 
 import type { Frame } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
+import { isRuleOn } from '../../model/cluster/majority.js';
+import { latestEvents } from '../../model/events/latest-events.js';
+import { stateAt } from '../../model/events/step-events.js';
 import type { EventView } from '../../model/index.js';
-import { latestEvents } from '../../model/latest-events.js';
-import { isRuleOn } from '../../model/majority.js';
 import { Reach } from '../../model/reach/reach.js';
-import { stateAt } from '../../model/step-events.js';
 
 type Kinds = readonly EventView['kind'][];
 

@@ -2,8 +2,8 @@
 
 import { type Frame, ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
+import { eventsOfStep, stateAt } from '../../model/events/step-events.js';
 import type { EventView } from '../../model/index.js';
-import { eventsOfStep, stateAt } from '../../model/step-events.js';
 
 /** `needed`: a follower asks for an entry that the leader has compacted. `undeliverable`: the leader cannot reach it. */
 export type SnapshotStage =

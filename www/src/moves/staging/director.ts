@@ -2,7 +2,7 @@
 
 import { MESSAGE_KIND, ROLE } from '../../engine/frame.js';
 import type { Cluster } from '../../engine.js';
-import { mayCampaign } from '../../model/campaigns.js';
+import { mayCampaign } from '../../model/cluster/campaigns.js';
 import type { MoveOutcome, MoveResult } from '../../model/directed-move.js';
 import type { FrameMessage, FrameServer } from '../../model/index.js';
 import { hasLeases } from '../../model/milestones/index.js';

@@ -1,10 +1,10 @@
 // Make leader: a leadership transfer if the server follows a leader, and otherwise an election.
 
 import { ROLE } from '../../engine/frame.js';
-import { isVoter } from '../../model/configurations.js';
+import { isVoter } from '../../model/cluster/configurations.js';
+import { isRuleOn } from '../../model/cluster/majority.js';
 import type { MoveResult } from '../../model/directed-move.js';
 import type { FrameServer } from '../../model/index.js';
-import { isRuleOn } from '../../model/majority.js';
 import { hasLeases } from '../../model/milestones/index.js';
 import { compareLogs, isUp } from '../../model/reach/connectivity.js';
 import { type Director, result } from './director.js';

@@ -2,8 +2,8 @@
 
 import { ROLE } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { mayCampaign } from '../../model/campaigns.js';
-import { isMember, isVoter } from '../../model/configurations.js';
+import { mayCampaign } from '../../model/cluster/campaigns.js';
+import { isMember, isVoter } from '../../model/cluster/configurations.js';
 import type { DirectedMove, MoveOutcome } from '../../model/directed-move.js';
 import type { FrameServer } from '../../model/index.js';
 import { compareLogs, isUp } from '../../model/reach/connectivity.js';

@@ -2,12 +2,12 @@
 
 import type { Run, RunState } from '../../engine/run.js';
 import type { RecordedMove } from '../../model/directed-move.js';
-import { entryIn } from '../../model/entry-history.js';
+import { stateAt } from '../../model/events/step-events.js';
 import type { LogEntryView } from '../../model/index.js';
+import { entryIn } from '../../model/logs/entry-history.js';
 import { logHas } from '../../model/milestones/index.js';
 import type { Tally } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
-import { stateAt } from '../../model/step-events.js';
 
 /** An entry, and the servers that store it at `step`. */
 export interface StagedEntry {

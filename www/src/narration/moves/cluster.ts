@@ -1,7 +1,7 @@
 // Sentences about the cluster after a move: who leads, what blocks progress, and whether followers have caught up.
 
 import { STATUS } from '../../engine/frame.js';
-import { isJoint } from '../../model/configurations.js';
+import { isJoint } from '../../model/cluster/configurations.js';
 import { type FrameServer, isSpare } from '../../model/index.js';
 import { isCandidate, isUp } from '../../model/reach/connectivity.js';
 import { describeStepDown } from './elections.js';

@@ -1,10 +1,10 @@
 // What the Sandbox's free play adds to the sentences about a move. A playable figure does not download it.
 
 import { ROLE } from '../../engine/frame.js';
-import { isJoint, isMember } from '../../model/configurations.js';
+import { isJoint, isMember } from '../../model/cluster/configurations.js';
+import { isRuleOn } from '../../model/cluster/majority.js';
+import { hasSameVoters } from '../../model/cluster/membership.js';
 import type { FrameServer } from '../../model/index.js';
-import { isRuleOn } from '../../model/majority.js';
-import { hasSameVoters } from '../../model/membership.js';
 import { isWrite } from '../../model/milestones/index.js';
 import { isCandidate, type Tally } from '../../model/reach/connectivity.js';
 import { z } from '../phrases/chinese.js';

@@ -1,8 +1,8 @@
-// Sentences about a change of membership. They use the same facts as the drawing, from model/membership.ts.
+// Sentences about a change of membership. They use the same facts as the drawing, from model/cluster/membership.ts.
 
-import { isJoint, isMember, isVoter } from '../../model/configurations.js';
+import { isJoint, isMember, isVoter } from '../../model/cluster/configurations.js';
+import { hasSameVoters } from '../../model/cluster/membership.js';
 import type { FrameServer } from '../../model/index.js';
-import { hasSameVoters } from '../../model/membership.js';
 import { isCandidate, isUp } from '../../model/reach/connectivity.js';
 import { describeUnreached } from './links.js';
 import { type Sentence, say } from './sentences.js';

@@ -1,11 +1,11 @@
 // Says that a leader has overwritten an entry which a majority stored, as in Figure 8.
 
 import type { Run } from '../../engine/run.js';
-import { entryIn } from '../../model/entry-history.js';
+import { stateAt } from '../../model/events/step-events.js';
 import type { EventView } from '../../model/index.js';
+import { entryIn } from '../../model/logs/entry-history.js';
 import { logHas } from '../../model/milestones/index.js';
 import { Reach } from '../../model/reach/reach.js';
-import { stateAt } from '../../model/step-events.js';
 import type { UserMove } from '../../moves/user-move.js';
 import { overwritten } from '../phrases/logs.js';
 import type { Situation } from './situation.js';

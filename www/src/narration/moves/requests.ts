@@ -1,10 +1,10 @@
 // Sentences about the requests of a move.
 
 import { STATUS } from '../../engine/frame.js';
+import { isStale } from '../../model/clients/stale-reads.js';
 import type { FrameServer } from '../../model/index.js';
 import { type Call, hasLeases, isWrite, type Reply } from '../../model/milestones/index.js';
 import { isUp } from '../../model/reach/connectivity.js';
-import { isStale } from '../../model/stale-reads.js';
 import type { UserMove } from '../../moves/user-move.js';
 import { describeState, findObstacle } from './cluster.js';
 import { describeMembership } from './membership.js';

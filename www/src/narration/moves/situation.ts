@@ -2,6 +2,7 @@
 
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
+import { isSafetyRule } from '../../model/cluster/rules.js';
 import { type Action, type FrameServer, isSpare } from '../../model/index.js';
 import {
   type Call,
@@ -11,7 +12,6 @@ import {
   milestonesAround,
 } from '../../model/milestones/index.js';
 import { Reach } from '../../model/reach/reach.js';
-import { isSafetyRule } from '../../model/rules.js';
 import { type StateBeforeMove, stateBefore, type UserMove } from '../../moves/user-move.js';
 import { type Language, languageIn } from '../../util/language.js';
 import { listServers } from '../phrases/counts.js';

@@ -8,9 +8,9 @@ import { type Action, Cluster, type EventView, STATUS } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { withNames } from '../../i18n/named.js';
 import { zh } from '../../i18n/zh/index.js';
-import { displayOf } from '../../model/display.js';
+import { eventsOfStep, isVisibleStep } from '../../model/events/step-events.js';
+import { displayOf } from '../../model/figure/display.js';
 import { leaderOf } from '../../model/index.js';
-import { eventsOfStep, isVisibleStep } from '../../model/step-events.js';
 import { describeStep } from './describe-step.js';
 
 async function sentencesOf(text: string, names?: string[]): Promise<string> {

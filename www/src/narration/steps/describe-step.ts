@@ -3,9 +3,9 @@
 import type { Run } from '../../engine/run.js';
 import { directingWords } from '../../i18n/directing.js';
 import { namesIn } from '../../i18n/named.js';
+import { mainViolation } from '../../model/cluster/invariants.js';
 import { readMoveNote } from '../../model/directed-move.js';
-import { mainViolation } from '../../model/invariants.js';
-import { eventsOfStep, isMoveNote } from '../../model/step-events.js';
+import { eventsOfStep, isMoveNote } from '../../model/events/step-events.js';
 import { directedMoves } from '../../moves/staging/recorded.js';
 import { languageIn } from '../../util/language.js';
 import { describeDirected } from '../moves/staging/describe.js';

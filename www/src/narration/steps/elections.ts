@@ -1,7 +1,7 @@
 // Sentences about timeouts, votes and changes of role.
 
 import type { VoteDenial } from '../../engine/catalog/types.js';
-import { hasBit } from '../../model/configurations.js';
+import { hasBit } from '../../model/cluster/configurations.js';
 import { isSpare } from '../../model/index.js';
 import { isCandidate } from '../../model/reach/connectivity.js';
 import { isUpToDate } from '../phrases/logs.js';

@@ -9,7 +9,7 @@ import {
   isMember,
   isVoter,
   storedConfigurations,
-} from '../../model/configurations.js';
+} from '../../model/cluster/configurations.js';
 import { entries, joinSentences, type Phrase, say } from './phrases.js';
 import type { Step } from './step.js';
 

@@ -2,7 +2,7 @@
 
 import type { MessageData } from '../../engine/catalog/types.js';
 import { exactMs } from '../../engine/wording/notation.js';
-import type { VoterCount } from '../../model/majority.js';
+import type { VoterCount } from '../../model/cluster/majority.js';
 import type { Language } from '../../util/language.js';
 
 /** A sentence, or a part of one, in every language. */

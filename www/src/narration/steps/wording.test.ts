@@ -8,7 +8,7 @@ import { Random } from '../../course/exercises/random.js';
 import { type Cluster, RaftError } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
-import { eventsOfStep } from '../../model/step-events.js';
+import { eventsOfStep } from '../../model/events/step-events.js';
 import { describeStep } from './describe-step.js';
 
 const sentences = (run: Cluster, step = run.frame().header.step): string[] =>

@@ -5,8 +5,8 @@ import { explainRule, explainStep } from '../../model/algorithm/explain.js';
 import type { Row } from '../../model/algorithm/rows.js';
 import { ALGORITHM_RULES, type RuleId } from '../../model/algorithm/rules.js';
 import type { Applied, Explanation } from '../../model/algorithm/types.js';
-import { hasServer, NO_HIGHLIGHT } from '../../model/highlight.js';
-import type { Moment } from '../../model/story.js';
+import { hasServer, NO_HIGHLIGHT } from '../../model/figure/highlight.js';
+import type { Moment } from '../../model/figure/story.js';
 
 /** How many steps before a caption are searched. */
 const MAX_STEPS = 300;

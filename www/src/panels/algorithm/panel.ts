@@ -1,6 +1,6 @@
 import type { Cluster } from '../../engine.js';
 import { ALGORITHM_RULES, type RuleId } from '../../model/algorithm/rules.js';
-import { endOf } from '../../model/story.js';
+import { endOf } from '../../model/figure/story.js';
 import { loadModule } from '../../state/failure.js';
 import type { Mount } from '../../ui/panel.js';
 import { dispatch } from '../../ui/view.js';

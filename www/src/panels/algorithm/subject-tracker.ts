@@ -2,7 +2,7 @@ import { type Cluster, MAX_SERVERS } from '../../engine.js';
 import { explainEvent, explainStep } from '../../model/algorithm/explain.js';
 import type { RuleId } from '../../model/algorithm/rules.js';
 import type { Explanation } from '../../model/algorithm/types.js';
-import { momentAt, type Story } from '../../model/story.js';
+import { momentAt, type Story } from '../../model/figure/story.js';
 import type { UiState } from '../../state/ui-state.js';
 import { type Subject, subjectOf } from './moment.js';
 

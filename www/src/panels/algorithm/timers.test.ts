@@ -5,9 +5,9 @@ import { Cluster, type ClusterConfig } from '../../engine.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import { explainStep } from '../../model/algorithm/explain.js';
 import type { Applied, Explanation } from '../../model/algorithm/types.js';
-import { currentExtraTimeout } from '../../model/extra-timeouts.js';
+import { PRESETS } from '../../model/cluster/presets.js';
+import { currentExtraTimeout } from '../../model/events/extra-timeouts.js';
 import type { Finding } from '../../model/findings.js';
-import { PRESETS } from '../../model/presets.js';
 import { sentenceOf, titleOf, valuesOf } from './wording.js';
 
 async function wording(language: string) {

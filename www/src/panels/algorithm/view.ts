@@ -11,10 +11,10 @@ import {
   switchThatChanges,
 } from '../../model/algorithm/rules.js';
 import type { Applied, Explanation, Outcome } from '../../model/algorithm/types.js';
-import { sectionUrl } from '../../model/citations.js';
-import { extraTimeoutsUrl } from '../../model/extra-timeouts.js';
+import { extraTimeoutsUrl } from '../../model/events/extra-timeouts.js';
 import type { RuleName, RuleView } from '../../model/index.js';
-import { lessonUrl } from '../../model/lesson-url.js';
+import { sectionUrl } from '../../model/lessons/citations.js';
+import { lessonUrl } from '../../model/lessons/lesson-url.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
 import css from './algorithm.css?inline';

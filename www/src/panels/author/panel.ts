@@ -1,9 +1,9 @@
 import { MAX_LINES } from '../../engine/shapes.js';
 import type { Cluster } from '../../engine.js';
 import type { AuthorWords } from '../../i18n/en/author.js';
-import type { AuthorCommand } from '../../model/author-command.js';
+import { staysSpare, withoutSpares } from '../../model/cluster/spares.js';
+import type { AuthorCommand } from '../../model/commands/author-command.js';
 import type { Condition, RuleView, Scenario, Words } from '../../model/index.js';
-import { staysSpare, withoutSpares } from '../../model/spares.js';
 import { addressWith, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../state/addresses.js';
 import { isTooLong } from '../../state/author-marks.js';
 import type { AuthorState } from '../../state/author-state.js';

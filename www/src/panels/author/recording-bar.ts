@@ -1,5 +1,5 @@
 import { html, nothing, render } from 'lit';
-import type { AuthorCommand } from '../../model/author-command.js';
+import type { AuthorCommand } from '../../model/commands/author-command.js';
 import type { Mount } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';
 import { dispatch } from '../../ui/view.js';

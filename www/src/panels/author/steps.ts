@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { AuthorWords } from '../../i18n/en/author.js';
 import type { PanelStrings } from '../../i18n/index.js';
-import type { AuthorCommand } from '../../model/author-command.js';
+import type { AuthorCommand } from '../../model/commands/author-command.js';
 import type { Condition, ScriptStep, Words } from '../../model/index.js';
 
 /** A line of the script, and when it is done. */

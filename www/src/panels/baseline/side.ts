@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { BaselineRun, BaselineSettings, QuorumDesign } from '../../engine/baseline-run.js';
 import type { ContrastWords } from '../../i18n/en/contrast.js';
-import type { Command } from '../../model/commands.js';
+import type { Command } from '../../model/commands/commands.js';
 import type { Action, ContrastEvent, ContrastServer } from '../../model/index.js';
 import { failover, roleOf } from './labels.js';
 

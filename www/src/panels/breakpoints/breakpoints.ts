@@ -1,6 +1,6 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { Hit, ListedBreakpoint } from '../../model/breakpoints.js';
+import type { Hit, ListedBreakpoint } from '../../model/lab/breakpoints.js';
 import deletionCss from '../../ui/deletion.css?inline';
 import { deletion, isUndo } from '../../ui/deletion.js';
 import { adopt } from '../../ui/sheet.js';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { EVENT_KINDS } from '../../engine/views.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
-import { EVENT_GROUPS } from '../../model/breakpoints.js';
+import { EVENT_GROUPS } from '../../model/lab/breakpoints.js';
 import { whenOf } from './form.js';
 
 const en = await withPanelWords(await loadStrings('en'));

@@ -1,8 +1,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { INVARIANTS } from '../../engine/catalog/names.js';
 import type { PanelStrings } from '../../i18n/index.js';
-import { type Bound, type BreakWhen, EVENT_GROUPS, type EventGroup } from '../../model/breakpoints.js';
 import { type Condition, KIND_NAMES, type MessageKind } from '../../model/index.js';
+import { type Bound, type BreakWhen, EVENT_GROUPS, type EventGroup } from '../../model/lab/breakpoints.js';
 
 /** States that the form offers as a further condition, and what else they need. */
 const STATES = {

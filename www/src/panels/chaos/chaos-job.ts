@@ -1,7 +1,7 @@
-import type { ChaosCommand, ChaosForm, Trial } from '../../model/chaos.js';
-import { type Result, resultOf } from '../../model/diagnosis.js';
-import type { TakeCommand } from '../../model/found-run.js';
 import type { Failure, RuleName, ShrinkProgress, ShrunkFailure, SweepResult } from '../../model/index.js';
+import type { ChaosCommand, ChaosForm, Trial } from '../../model/lab/chaos.js';
+import { type Result, resultOf } from '../../model/lab/diagnosis.js';
+import type { TakeCommand } from '../../model/lab/found-run.js';
 import { failureOf } from '../../state/failure.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import type { Refusal } from '../../ui/lab/fields.js';

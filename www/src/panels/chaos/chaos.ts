@@ -1,8 +1,6 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { INVARIANTS } from '../../engine/catalog/names.js';
 import { decimal } from '../../i18n/numbers.js';
-import type { ChaosForm, Trial } from '../../model/chaos.js';
-import { RESULTS, type Result, resultOf } from '../../model/diagnosis.js';
 import type {
   Failure,
   FaultRates,
@@ -12,6 +10,8 @@ import type {
   Style,
   SweepResult,
 } from '../../model/index.js';
+import type { ChaosForm, Trial } from '../../model/lab/chaos.js';
+import { RESULTS, type Result, resultOf } from '../../model/lab/diagnosis.js';
 import {
   checkField,
   choiceField,

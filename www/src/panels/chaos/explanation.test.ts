@@ -5,8 +5,8 @@ import { afterAll, expect, test } from 'vitest';
 import { INVARIANTS } from '../../engine/catalog/names.js';
 import { Cluster } from '../../engine.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
-import { RULE_LESSONS, resultOf } from '../../model/diagnosis.js';
 import type { Diagnosis, RuleName, SweepResult } from '../../model/index.js';
+import { RULE_LESSONS, resultOf } from '../../model/lab/diagnosis.js';
 import { Workshop } from '../../workshop.js';
 import { captioned, neededFaults, symptomText, symptomTitle } from './explanation.js';
 

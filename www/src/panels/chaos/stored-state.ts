@@ -1,7 +1,7 @@
 import * as is from '../../engine/arguments.js';
-import type { ChaosForm, Trial } from '../../model/chaos.js';
-import { RESULTS } from '../../model/diagnosis.js';
 import type { RuleName, ShrunkFailure, SweepResult } from '../../model/index.js';
+import type { ChaosForm, Trial } from '../../model/lab/chaos.js';
+import { RESULTS } from '../../model/lab/diagnosis.js';
 import { amount, count, objectWith, orNull, rules, scenario, text } from '../../state/session/stored-shapes.js';
 import type { Sweep } from './chaos.js';
 import { FAULT_KINDS } from './fault-rates.js';

@@ -1,9 +1,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
-import { RESULTS, RULE_LESSONS, resultOf } from '../../model/diagnosis.js';
+import { isSafetyRule } from '../../model/cluster/rules.js';
 import type { Diagnosis, RuleName } from '../../model/index.js';
-import { lessonUrl } from '../../model/lesson-url.js';
-import { isSafetyRule } from '../../model/rules.js';
+import { RESULTS, RULE_LESSONS, resultOf } from '../../model/lab/diagnosis.js';
+import { lessonUrl } from '../../model/lessons/lesson-url.js';
 import { pace } from '../../ui/lab/format.js';
 import type { Sweep } from './chaos.js';
 import { symptomText, symptomTitle } from './explanation.js';

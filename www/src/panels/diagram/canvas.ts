@@ -1,6 +1,6 @@
 import { serverNames } from '../../i18n/named.js';
+import type { Story } from '../../model/figure/story.js';
 import type { EventView, MessageView } from '../../model/index.js';
-import type { Story } from '../../model/story.js';
 import { readPalette } from '../../ui/figure/palette.js';
 import { preventFling } from '../../ui/fling.js';
 import { Axis } from './axis.js';

@@ -1,5 +1,5 @@
 import { ROLE, STATUS } from '../../engine/frame.js';
-import { type Envelope, linkChangeOf, pauseOf } from '../../model/event-facts.js';
+import { type Envelope, linkChangeOf, pauseOf } from '../../model/events/event-facts.js';
 import { type Happening, happeningOf, type Marker, type MessageKind } from '../../model/index.js';
 import { Links } from './links.js';
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import { clientOf, envelopeOf, linkChangeOf } from '../../model/event-facts.js';
+import { clientOf, envelopeOf, linkChangeOf } from '../../model/events/event-facts.js';
 import { type EventView, KIND_NAMES } from '../../model/index.js';
 import { busyRun, historyOf, scenario } from './testing.js';
 

@@ -1,4 +1,4 @@
-import { clientOf, type Envelope, envelopeOf } from '../../model/event-facts.js';
+import { clientOf, type Envelope, envelopeOf } from '../../model/events/event-facts.js';
 import type { EventView, MessageKind } from '../../model/index.js';
 import { ClusterState, type ServerState } from './cluster-state.js';
 import type { Links } from './links.js';

@@ -1,4 +1,4 @@
-import type { LinkChange } from '../../model/event-facts.js';
+import type { LinkChange } from '../../model/events/event-facts.js';
 
 /** The most links that a label names. */
 const MAX_NAMED = 3;

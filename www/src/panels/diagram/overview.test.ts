@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import { PRESETS } from '../../model/presets.js';
-import type { TermStart } from '../../model/terms.js';
+import { PRESETS } from '../../model/cluster/presets.js';
+import type { TermStart } from '../../model/events/terms.js';
 import { memberTermStarts } from '../../state/member-terms.js';
 import { Overview } from './overview.js';
 import { axisOf, historyOf } from './testing.js';

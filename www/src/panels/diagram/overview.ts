@@ -1,5 +1,5 @@
+import type { TermStart } from '../../model/events/terms.js';
 import type { EventView } from '../../model/index.js';
-import type { TermStart } from '../../model/terms.js';
 import type { Axis } from './axis.js';
 import type { History } from './history.js';
 import type { Colour, Scene, Shape } from './shapes.js';

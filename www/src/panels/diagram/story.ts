@@ -1,8 +1,8 @@
 // The part of a story that a figure's diagram shows. It needs no DOM.
 
 import type { Run } from '../../engine/run.js';
-import type { GivenLogs } from '../../model/given-logs.js';
-import { hasReached, type Position, type Story, startOf } from '../../model/story.js';
+import { hasReached, type Position, type Story, startOf } from '../../model/figure/story.js';
+import type { GivenLogs } from '../../model/logs/given-logs.js';
 import type { Axis } from './axis.js';
 import { ClusterState } from './cluster-state.js';
 import { History } from './history.js';

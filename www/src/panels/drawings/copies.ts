@@ -2,7 +2,8 @@
 
 import { html, nothing } from 'lit';
 import { can, type Run } from '../../engine/run.js';
-import { entryHistory, entryIn, isSameEntry } from '../../model/entry-history.js';
+import { countVoters, isRuleOn, quorumSize } from '../../model/cluster/majority.js';
+import { latestEvents } from '../../model/events/latest-events.js';
 import {
   appearance,
   type FrameServer,
@@ -12,8 +13,7 @@ import {
   type ServerView,
   termTint,
 } from '../../model/index.js';
-import { latestEvents } from '../../model/latest-events.js';
-import { countVoters, isRuleOn, quorumSize } from '../../model/majority.js';
+import { entryHistory, entryIn, isSameEntry } from '../../model/logs/entry-history.js';
 import styles from './copies.css?inline';
 import type { Drawing, Pointer, ViewContext } from './drawing.js';
 import { entryBox, type Tone, verdict } from './parts.js';

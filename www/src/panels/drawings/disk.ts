@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { can, type Run, type RunState } from '../../engine/run.js';
-import { latestEvents } from '../../model/latest-events.js';
+import { latestEvents } from '../../model/events/latest-events.js';
 import styles from './disk.css?inline';
 import { type Drawing, isRecent, type Pointer } from './drawing.js';
 import { type Tone, verdict } from './parts.js';

@@ -1,7 +1,7 @@
 import type { TemplateResult } from 'lit';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings, Language } from '../../i18n/index.js';
-import type { Pointer } from '../../model/highlight.js';
+import type { Pointer } from '../../model/figure/highlight.js';
 import type { EventView, Selection } from '../../model/index.js';
 
 export type { Pointer };

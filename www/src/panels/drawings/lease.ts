@@ -1,7 +1,7 @@
 import { html } from 'lit';
 import { ROLE, STATUS } from '../../engine/frame.js';
 import { can, type Run } from '../../engine/run.js';
-import type { Pointer } from '../../model/highlight.js';
+import type { Pointer } from '../../model/figure/highlight.js';
 import { appearance, type FrameServer, leaderOf } from '../../model/index.js';
 import type { Drawing } from './drawing.js';
 import styles from './lease.css?inline';

@@ -1,7 +1,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { Run } from '../../engine/run.js';
 import { type CoreStrings, languageIn } from '../../i18n/index.js';
-import { type DrawingName, type Pointer, targetsOf } from '../../model/highlight.js';
+import { type DrawingName, type Pointer, targetsOf } from '../../model/figure/highlight.js';
 import { errorText, loadModule } from '../../state/failure.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';

@@ -5,10 +5,10 @@ import { expect } from 'vitest';
 import { readLesson } from '../../../../tools/scripts/site/lesson-files.mjs';
 import { atLessonStep } from '../../../testing/lesson-step.js';
 import { testSample } from '../../../testing/sample.js';
-import { parseHighlight, targetsOf } from '../../model/highlight.js';
-import type { Lesson } from '../../model/lesson.js';
+import { parseHighlight, targetsOf } from '../../model/figure/highlight.js';
+import type { Lesson } from '../../model/lessons/lesson.js';
+import { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { recordFigure } from '../../publish/record-figure.js';
-import { RecordedRun } from '../../recorded/recorded-run.js';
 import { scenarioNames } from '../../state/scenarios.js';
 import { DRAWINGS } from './registry.js';
 

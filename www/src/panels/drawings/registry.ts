@@ -1,4 +1,4 @@
-import type { DrawingName } from '../../model/highlight.js';
+import type { DrawingName } from '../../model/figure/highlight.js';
 import type { Drawing } from './drawing.js';
 
 /** Each is downloaded when it is first needed. A selection gets the first one that has facts for it. */

@@ -1,6 +1,6 @@
 import { html, nothing } from 'lit';
 import { can, type Run } from '../../engine/run.js';
-import type { Pointer } from '../../model/highlight.js';
+import type { Pointer } from '../../model/figure/highlight.js';
 import { type Appearance, appearance, leaderOf, type ServerDetails } from '../../model/index.js';
 import type { Drawing } from './drawing.js';
 import { entryBox, serverDot, verdict } from './parts.js';

@@ -3,8 +3,8 @@
 import { html } from 'lit';
 import { ROLE } from '../../engine/frame.js';
 import { can, type Run, type RunState } from '../../engine/run.js';
+import { latestEvents } from '../../model/events/latest-events.js';
 import { type EventView, type MessageView, ROLE_NAMES } from '../../model/index.js';
-import { latestEvents } from '../../model/latest-events.js';
 import { voteLabels } from '../../narration/phrases/vote-labels.js';
 import { ANYWHERE, type Drawing, isRecent, type Pointer, type ViewContext } from './drawing.js';
 import { entryBox, serverDot, type Tone, verdict } from './parts.js';

@@ -1,6 +1,6 @@
 import type { Run } from '../../engine/run.js';
 import { EVENT_KINDS } from '../../engine/views.js';
-import { withoutRepeatedCalls } from '../../model/event-rows.js';
+import { withoutRepeatedCalls } from '../../model/events/event-rows.js';
 import type { EventView } from '../../model/index.js';
 
 type Kind = EventView['kind'];

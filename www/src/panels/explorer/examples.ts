@@ -1,5 +1,5 @@
-import type { Bound, ExplorerForm } from '../../model/explorer.js';
 import type { RuleName } from '../../model/index.js';
+import type { Bound, ExplorerForm } from '../../model/lab/explorer.js';
 
 /** Rules that depend on time. A search has no clock, so they are off by default. */
 export const TIMING_RULES: readonly RuleName[] = ['preVote', 'checkQuorum', 'voteStickiness'];

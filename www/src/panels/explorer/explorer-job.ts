@@ -1,6 +1,6 @@
-import { COUNTS, type ExplorerCommand, type ExplorerForm, SIZES } from '../../model/explorer.js';
-import type { TakeCommand } from '../../model/found-run.js';
 import type { ExplorerConfig, ExplorerProgress, Failure, RuleName } from '../../model/index.js';
+import { COUNTS, type ExplorerCommand, type ExplorerForm, SIZES } from '../../model/lab/explorer.js';
+import type { TakeCommand } from '../../model/lab/found-run.js';
 import { failureOf } from '../../state/failure.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import type { Refusal } from '../../ui/lab/fields.js';

@@ -1,9 +1,9 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import { decimal } from '../../i18n/numbers.js';
-import { type Bound, COUNTS, type ExplorerForm, SIZES } from '../../model/explorer.js';
+import { isSafetyRule } from '../../model/cluster/rules.js';
 import type { Counterexample, Exploration, ExplorerProgress, Failure, RuleName } from '../../model/index.js';
-import { isSafetyRule } from '../../model/rules.js';
+import { type Bound, COUNTS, type ExplorerForm, SIZES } from '../../model/lab/explorer.js';
 import { figureButtons } from '../../ui/figure/buttons.js';
 import type { Picture } from '../../ui/figure/caption.js';
 import { pictured } from '../../ui/figure/portrait.js';

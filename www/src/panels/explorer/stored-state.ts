@@ -1,6 +1,6 @@
 import * as is from '../../engine/arguments.js';
-import { COUNTS, type ExplorerForm, SIZES } from '../../model/explorer.js';
 import type { Counterexample, Exploration, ExplorerProgress, RuleName } from '../../model/index.js';
+import { COUNTS, type ExplorerForm, SIZES } from '../../model/lab/explorer.js';
 import { amount, count, objectWith, orNull, rules, scenario, text } from '../../state/session/stored-shapes.js';
 import type { Search } from './explorer.js';
 

@@ -1,6 +1,6 @@
 import { html, nothing, render } from 'lit';
 import type { CoreStrings } from '../../i18n/index.js';
-import { mainViolation } from '../../model/invariants.js';
+import { mainViolation } from '../../model/cluster/invariants.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
 
 /** Says that a figure's run is not Raft as published, and which property it has violated. */

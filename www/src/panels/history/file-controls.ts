@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
-import type { HistoryFile } from '../../model/history-file.js';
+import type { HistoryFile } from '../../model/clients/history-file.js';
 import { dispatch } from '../../ui/view.js';
 import type { CheckState } from './state.js';
 

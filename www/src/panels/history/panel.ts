@@ -1,9 +1,9 @@
 import * as is from '../../engine/arguments.js';
 import { can, type Run } from '../../engine/run.js';
-import type { HistoryFile } from '../../model/history-file.js';
+import type { HistoryFile } from '../../model/clients/history-file.js';
+import { staleReads } from '../../model/clients/stale-reads.js';
+import { endOf, type Story, startOf } from '../../model/figure/story.js';
 import type { OperationView } from '../../model/index.js';
-import { staleReads } from '../../model/stale-reads.js';
-import { endOf, type Story, startOf } from '../../model/story.js';
 import { checkRecording, runCheck } from '../../state/consistency-check.js';
 import { whileAlive } from '../../state/failure.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';

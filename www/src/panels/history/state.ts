@@ -1,8 +1,8 @@
 // What the history view is given to draw.
 
 import type { TemplateResult } from 'lit';
+import type { TermStart } from '../../model/events/terms.js';
 import type { Failure, HistoryReport, Marker, OperationView } from '../../model/index.js';
-import type { TermStart } from '../../model/terms.js';
 import type { Tick } from './bars.js';
 import type { ImportedHistory } from './imported.js';
 import type { Recalled } from './values.js';

@@ -2,10 +2,10 @@
 
 import { can, type Run } from '../../engine/run.js';
 import type { PanelStrings } from '../../i18n/index.js';
-import { isMember } from '../../model/configurations.js';
+import { isMember } from '../../model/cluster/configurations.js';
+import { readMembership } from '../../model/cluster/membership.js';
 import type { MessageView, ServerView } from '../../model/index.js';
-import { readMembership } from '../../model/membership.js';
-import { unknownCommit } from '../../model/unknown-commit.js';
+import { unknownCommit } from '../../model/logs/unknown-commit.js';
 
 /** What a server is waiting for. */
 export function serverNotes(run: Run, server: ServerView, t: PanelStrings): string[] {

@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import type { Strings } from '../../i18n/index.js';
-import type { LogRow } from '../../model/log-cells.js';
+import type { LogRow } from '../../model/logs/log-cells.js';
 import type { LogControls } from './logs.js';
 
 export const jumpsIn =

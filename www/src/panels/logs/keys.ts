@@ -1,4 +1,4 @@
-import type { LogState } from '../../model/log-cells.js';
+import type { LogState } from '../../model/logs/log-cells.js';
 import type { Axis } from './axis.js';
 import type { Place } from './grid.js';
 

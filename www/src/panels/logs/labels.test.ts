@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { withNames } from '../../i18n/named.js';
-import { parseConfiguration } from '../../model/configurations.js';
+import { parseConfiguration } from '../../model/cluster/configurations.js';
 import { describeEntry, describeWindow } from './labels.js';
 
 test('a configuration entry says what it changes, wherever the window starts', async () => {

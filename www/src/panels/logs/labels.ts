@@ -6,7 +6,7 @@ import {
   isJoint,
   isMember,
   parseConfiguration,
-} from '../../model/configurations.js';
+} from '../../model/cluster/configurations.js';
 import type { LogEntryView, LogWindow, ServerDetails } from '../../model/index.js';
 
 /** What the page and the pictures say about a log entry. */

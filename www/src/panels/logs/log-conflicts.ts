@@ -1,8 +1,8 @@
 import { type FrameServer, MEMBER, ROLE, STATUS } from '../../engine/frame.js';
 import type { RunState } from '../../engine/run.js';
+import { isQuorum } from '../../model/cluster/majority.js';
+import { isSafetyRule } from '../../model/cluster/rules.js';
 import type { RuleName } from '../../model/index.js';
-import { isQuorum } from '../../model/majority.js';
-import { isSafetyRule } from '../../model/rules.js';
 
 /**
  * Whose log the others are compared with: that of the leader of the highest term; while nobody leads, the most up-to-date one

@@ -3,12 +3,12 @@
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import { type GivenLogs, isGivenEntry } from '../../model/given-logs.js';
-import { type Highlight, reveals, targetsOf } from '../../model/highlight.js';
+import { type MemberStatus, readMembership } from '../../model/cluster/membership.js';
+import { isOldLeader } from '../../model/cluster/old-leaders.js';
+import { type Highlight, reveals, targetsOf } from '../../model/figure/highlight.js';
 import { appearance, type FrameServer, isSpare, type LogEntryView, type LogWindow } from '../../model/index.js';
-import type { LogRow, LogState } from '../../model/log-cells.js';
-import { type MemberStatus, readMembership } from '../../model/membership.js';
-import { isOldLeader } from '../../model/old-leaders.js';
+import { type GivenLogs, isGivenEntry } from '../../model/logs/given-logs.js';
+import type { LogRow, LogState } from '../../model/logs/log-cells.js';
 import { describeLogRow } from '../../ui/describe-server.js';
 import type { Span } from './axis.js';
 import { commitsOf } from './commits.js';

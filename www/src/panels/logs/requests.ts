@@ -3,9 +3,9 @@
 import { html, type TemplateResult } from 'lit';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import { type Highlight, hasClient, targetsOf } from '../../model/highlight.js';
+import { latestRequests, recentOperations } from '../../model/clients/requests.js';
+import { type Highlight, hasClient, targetsOf } from '../../model/figure/highlight.js';
 import type { ViolationView } from '../../model/index.js';
-import { latestRequests, recentOperations } from '../../model/requests.js';
 import { answerText, MAX_LENGTH, requestText } from '../../ui/request-text.js';
 
 /** The latest request of each highlighted client, after an earlier one that it has just got the answer to. */

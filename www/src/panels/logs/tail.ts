@@ -1,7 +1,7 @@
 // Which old columns a figure in a post leaves out, so that the others show their commands. A poster makes the same choice.
 
-import { reveals } from '../../model/highlight.js';
-import type { Cell, LogRow } from '../../model/log-cells.js';
+import { reveals } from '../../model/figure/highlight.js';
+import type { Cell, LogRow } from '../../model/logs/log-cells.js';
 import {
   type Columns,
   columnWidths,

@@ -1,6 +1,6 @@
 import { bisector, max, nice } from 'd3-array';
 import type { PanelStrings } from '../../i18n/index.js';
-import type { ChartId } from '../../model/highlight.js';
+import type { ChartId } from '../../model/figure/highlight.js';
 import type { MetricsReport } from '../../model/index.js';
 
 export type Points = readonly (readonly [number, number])[];

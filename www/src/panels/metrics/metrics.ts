@@ -1,6 +1,6 @@
 import { scaleLinear } from 'd3-scale';
 import { html, nothing, render, type TemplateResult } from 'lit';
-import type { ChartId } from '../../model/highlight.js';
+import type { ChartId } from '../../model/figure/highlight.js';
 import type { MetricsReport } from '../../model/index.js';
 import { figureButtons } from '../../ui/figure/buttons.js';
 import type { Picture } from '../../ui/figure/caption.js';

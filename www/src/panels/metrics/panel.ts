@@ -1,6 +1,6 @@
 import * as is from '../../engine/arguments.js';
 import type { BranchView, Cluster } from '../../engine.js';
-import { type ChartId, targetsOf } from '../../model/highlight.js';
+import { type ChartId, targetsOf } from '../../model/figure/highlight.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import type { RunSummary } from '../../state/run-summary.js';
 import { objectWith } from '../../state/session/stored-shapes.js';

@@ -1,7 +1,7 @@
 import { html, nothing, render } from 'lit';
 import { live } from 'lit/directives/live.js';
+import { isSafetyRule } from '../../model/cluster/rules.js';
 import type { RuleView } from '../../model/index.js';
-import { isSafetyRule } from '../../model/rules.js';
 import type { Mount } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';
 import { dispatch } from '../../ui/view.js';

@@ -1,6 +1,6 @@
 import type { Run } from '../../engine/run.js';
+import { readMembership } from '../../model/cluster/membership.js';
 import { isSpare } from '../../model/index.js';
-import { readMembership } from '../../model/membership.js';
 
 /** How many servers are outside the latest configuration and still drawn. One is `leaving` until a majority stores its removal. */
 export function countFormerMembers(run: Run): { leaving: number; removed: number } {

@@ -1,8 +1,8 @@
 import type { Run } from '../../engine/run.js';
 import type { Strings } from '../../i18n/index.js';
-import { entryHistory, entryIn } from '../../model/entry-history.js';
+import { recentOperations } from '../../model/clients/requests.js';
 import { leaderOf, type Marker } from '../../model/index.js';
-import { recentOperations } from '../../model/requests.js';
+import { entryHistory, entryIn } from '../../model/logs/entry-history.js';
 
 /** After a confirmed write it asks for the leader's crash, and after that crash it gives the answer. Any other action ends it. */
 export function followUp(run: Run, markers: readonly Marker[], t: Strings): string {

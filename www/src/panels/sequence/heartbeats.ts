@@ -1,7 +1,7 @@
 // Decides which messages a sequence diagram shows.
 
-import type { GivenLogs } from '../../model/given-logs.js';
-import { type Highlight, hasMessage } from '../../model/highlight.js';
+import { type Highlight, hasMessage } from '../../model/figure/highlight.js';
+import type { GivenLogs } from '../../model/logs/given-logs.js';
 import { hasCommitted } from './labels.js';
 import type { Message } from './trace.js';
 

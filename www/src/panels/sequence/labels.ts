@@ -3,8 +3,8 @@
 import type { MessageData } from '../../engine/catalog/types.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { namesIn } from '../../i18n/named.js';
-import { type GivenLogs, isGivenEntry, isInventedCommit } from '../../model/given-logs.js';
 import type { EventView, LogEntryView } from '../../model/index.js';
+import { type GivenLogs, isGivenEntry, isInventedCommit } from '../../model/logs/given-logs.js';
 import { entryText, outcomeText, requestText } from '../../ui/request-text.js';
 import type { ClientItem, Link, Message, Server } from './trace.js';
 import { wordsOf } from './words.js';

@@ -1,9 +1,9 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import { showsText } from '../../model/figure.js';
-import { targetsOf } from '../../model/highlight.js';
-import { endOf, hasReached, type Story } from '../../model/story.js';
+import { showsText } from '../../model/figure/figure.js';
+import { targetsOf } from '../../model/figure/highlight.js';
+import { endOf, hasReached, type Story } from '../../model/figure/story.js';
 import { markView, THEME } from '../../ui/figure/mark-view.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';

@@ -2,9 +2,9 @@
 
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import { displayOf } from '../../model/display.js';
-import { captionHighlights, type Highlight } from '../../model/highlight.js';
-import { type Moment, type Position, type Story, startOf } from '../../model/story.js';
+import { displayOf } from '../../model/figure/display.js';
+import { captionHighlights, type Highlight } from '../../model/figure/highlight.js';
+import { type Moment, type Position, type Story, startOf } from '../../model/figure/story.js';
 import { addMessage, addNote, withoutRepeats } from './grouping.js';
 import { isNamed, pointedAt, shownMessages } from './heartbeats.js';
 import { argumentsOf, changeText, clientText, networkText, stateText } from './labels.js';

@@ -1,8 +1,8 @@
 // A sequence diagram as data: columns and rows with their texts, and no coordinates.
 
 import type { CoreStrings } from '../../i18n/index.js';
+import type { Position } from '../../model/figure/story.js';
 import type { Appearance } from '../../model/index.js';
-import type { Position } from '../../model/story.js';
 import { wordsOf } from './words.js';
 
 /** A server's id, or a client's name. */

@@ -2,9 +2,9 @@
 
 import type { MessageData } from '../../engine/catalog/types.js';
 import type { Run, RunState } from '../../engine/run.js';
+import { isStaleRead, recentOperations } from '../../model/clients/requests.js';
+import type { Position } from '../../model/figure/story.js';
 import { type Appearance, appearance, type EventView, isSpare, type OperationView } from '../../model/index.js';
-import { isStaleRead, recentOperations } from '../../model/requests.js';
-import type { Position } from '../../model/story.js';
 
 export interface Server {
   id: number;

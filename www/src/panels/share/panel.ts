@@ -1,5 +1,5 @@
 import { type Cluster, EXPORT_FORMATS, type ExportFormat } from '../../engine.js';
-import type { ShareCommand } from '../../model/share-command.js';
+import type { ShareCommand } from '../../model/commands/share-command.js';
 import { addressOf, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../state/addresses.js';
 import { embedHtml, embedPageUrl } from '../../state/embedding.js';
 import { errorText, loadModule } from '../../state/failure.js';

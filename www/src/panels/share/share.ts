@@ -1,5 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import { FIGURES } from '../../model/figure-command.js';
+import { FIGURES } from '../../model/commands/figure-command.js';
 import type { ExportFormat } from '../../model/index.js';
 import { fieldFor } from '../../ui/field.js';
 import { figureButtons } from '../../ui/figure/buttons.js';

@@ -2,10 +2,10 @@
 
 import { type Frame, MESSAGE_KIND, ROLE } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { type Highlight, hasMessage } from '../../model/highlight.js';
+import { type Highlight, hasMessage } from '../../model/figure/highlight.js';
+import { hasReached, type Story } from '../../model/figure/story.js';
 import { type FrameMessage, KIND_NAMES } from '../../model/index.js';
 import type { Loss } from '../../model/stage-facts.js';
-import { hasReached, type Story } from '../../model/story.js';
 
 export type MessageFilter = (message: FrameMessage | Loss) => boolean;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { isStale } from '../../model/clients/stale-reads.js';
 import type { OperationView } from '../../model/index.js';
-import { isStale } from '../../model/stale-reads.js';
 import { entryText } from '../../ui/request-text.js';
 import { wrap } from './labels.js';
 

@@ -1,9 +1,9 @@
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { displayOf } from '../../model/display.js';
-import type { GivenLogs } from '../../model/given-logs.js';
+import { latestRequests, recentOperations } from '../../model/clients/requests.js';
+import { displayOf } from '../../model/figure/display.js';
 import { type Frame, isSpare, type ViolationView } from '../../model/index.js';
-import { latestRequests, recentOperations } from '../../model/requests.js';
+import type { GivenLogs } from '../../model/logs/given-logs.js';
 import type { ClientFact, LinkQualities } from '../../model/stage-facts.js';
 import { entryText } from '../../ui/request-text.js';
 

@@ -1,6 +1,6 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { CoreStrings } from '../../i18n/index.js';
-import { type Highlight, targetsOf } from '../../model/highlight.js';
+import { type Highlight, targetsOf } from '../../model/figure/highlight.js';
 import type { Frame, Selection } from '../../model/index.js';
 import { isLossy, isSlow, isSpecial, type LinkQualities, qualityOf, type WayState } from '../../model/stage-facts.js';
 import type { DrawnLabel, LabelContext } from './drawn-label.js';

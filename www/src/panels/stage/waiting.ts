@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
+import { recentOperations } from '../../model/clients/requests.js';
+import { longestTimeoutMs } from '../../model/cluster/timeouts.js';
 import { Reach } from '../../model/reach/reach.js';
-import { recentOperations } from '../../model/requests.js';
-import { longestTimeoutMs } from '../../model/timeouts.js';
 
 /** Whether something is held up: no leader has a majority, or an old entry, a request or a message waits. */
 export function isWaiting(run: Run): boolean {

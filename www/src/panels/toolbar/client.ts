@@ -1,7 +1,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { ROLE, STATUS } from '../../engine/frame.js';
+import type { Write } from '../../model/clients/next-write.js';
 import { type Action, type Frame, isSpare, type OperationView } from '../../model/index.js';
-import type { Write } from '../../model/next-write.js';
 import { View, type ViewHost } from '../../ui/view.js';
 
 const OPERATIONS = ['put', 'get', 'append', 'cas', 'delete', 'sync', 'retry'] as const;

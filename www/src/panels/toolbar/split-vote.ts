@@ -1,5 +1,5 @@
 import type { Run } from '../../engine/run.js';
-import type { Commands } from '../../model/commands.js';
+import type { Commands } from '../../model/commands/commands.js';
 import type { FrameServer } from '../../model/index.js';
 import { isUp } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';

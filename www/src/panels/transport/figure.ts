@@ -1,6 +1,6 @@
 import { scaleLinear } from 'd3-scale';
 import type { PanelStrings } from '../../i18n/index.js';
-import type { MarkKind } from '../../model/timeline-marks.js';
+import type { MarkKind } from '../../model/events/timeline-marks.js';
 import type { Picture } from '../../ui/figure/caption.js';
 import { widthOf } from '../../ui/figure/letters.js';
 import { type Mark, path, text } from '../../ui/figure/marks.js';

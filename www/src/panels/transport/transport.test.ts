@@ -1,8 +1,8 @@
 // The speed slider and the painted terms.
 
 import { expect, test } from 'vitest';
+import { termSpans, termStarts } from '../../model/events/terms.js';
 import type { Marker } from '../../model/index.js';
-import { termSpans, termStarts } from '../../model/terms.js';
 import { SLIDER_MAX, sliderAt, speedAt } from '../../ui/speed.js';
 
 test('the slider goes from 1/100 of real time to as fast as it goes', () => {

@@ -1,4 +1,4 @@
-import type { Anomaly } from '../../model/anomaly.js';
+import type { Anomaly } from '../../model/clients/anomaly.js';
 import type { OperationView, ViolationView } from '../../model/index.js';
 
 /** What a violation means for a client, if it concerns one operation. `history` is called only for a stale read. */

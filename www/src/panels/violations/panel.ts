@@ -1,6 +1,6 @@
-import type { Anomaly } from '../../model/anomaly.js';
+import type { Anomaly } from '../../model/clients/anomaly.js';
+import { mainViolation } from '../../model/cluster/invariants.js';
 import type { ViolationView } from '../../model/index.js';
-import { mainViolation } from '../../model/invariants.js';
 import type { RunMount } from '../../ui/panel.js';
 import { anomalyOf } from './anomaly.js';
 import { ViolationsView } from './violations.js';

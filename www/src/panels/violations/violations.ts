@@ -1,7 +1,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import type { Anomaly } from '../../model/anomaly.js';
+import type { Anomaly } from '../../model/clients/anomaly.js';
+import { PAPER_PROPERTIES } from '../../model/cluster/invariants.js';
 import type { ViolationView } from '../../model/index.js';
-import { PAPER_PROPERTIES } from '../../model/invariants.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
 import css from './violations.css?inline';

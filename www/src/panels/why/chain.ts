@@ -1,5 +1,5 @@
 import type { Run } from '../../engine/run.js';
-import { withoutRepeatedCalls } from '../../model/event-rows.js';
+import { withoutRepeatedCalls } from '../../model/events/event-rows.js';
 import type { Action, EventView, Marker, ViolationView } from '../../model/index.js';
 
 /** The events that explain one event, oldest first. */

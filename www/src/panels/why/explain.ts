@@ -1,6 +1,6 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { ROLE, STATUS } from '../../engine/frame.js';
-import { extraTimeoutsUrl } from '../../model/extra-timeouts.js';
+import { extraTimeoutsUrl } from '../../model/events/extra-timeouts.js';
 import type { Finding } from '../../model/findings.js';
 import type { Action, EventView, Frame, Marker, Selection } from '../../model/index.js';
 import { debugButton } from '../../ui/debug-button.js';

@@ -2,8 +2,10 @@
 
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { hasBit, isJoint, isVoter } from '../../model/configurations.js';
-import { currentExtraTimeout } from '../../model/extra-timeouts.js';
+import { recentOperations } from '../../model/clients/requests.js';
+import { hasBit, isJoint, isVoter } from '../../model/cluster/configurations.js';
+import { hasMajorityRule, isQuorum, isRuleOn, weakestCount } from '../../model/cluster/majority.js';
+import { currentExtraTimeout } from '../../model/events/extra-timeouts.js';
 import type { Finding, Missing } from '../../model/findings.js';
 import {
   type Action,
@@ -14,13 +16,11 @@ import {
   type Marker,
   type ServerView,
 } from '../../model/index.js';
-import { hasMajorityRule, isQuorum, isRuleOn, weakestCount } from '../../model/majority.js';
+import { unknownCommit } from '../../model/logs/unknown-commit.js';
 import { isUp } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
 import { TOTAL_LOSS } from '../../model/reach/total-loss.js';
-import { recentOperations } from '../../model/requests.js';
 import { type LinkQualities, qualityOf } from '../../model/stage-facts.js';
-import { unknownCommit } from '../../model/unknown-commit.js';
 
 /** The number of a leader's uncommitted entries that are examined. */
 const MAX_WAITING = 48;

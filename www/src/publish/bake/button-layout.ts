@@ -1,9 +1,9 @@
 // The room for an author's buttons in a baked figure. panels/figure/moves.css lays them out with the same numbers.
 
-import { parseAllow } from '../../model/allow.js';
-import type { FigureOptions } from '../../model/figure.js';
+import { parseAllow } from '../../model/figure/allow.js';
+import type { FigureOptions } from '../../model/figure/figure.js';
+import type { ButtonLine } from '../../model/text-form/parser/button-line.js';
 import { moveLabels } from '../../moves/labels.js';
-import type { ButtonLine } from '../../text-form/button-line.js';
 import { widthOf } from '../../ui/figure/letters.js';
 import type { Language } from '../../util/language.js';
 

@@ -1,9 +1,9 @@
 // Decides what becomes of one block or element, and which files it needs.
 
 import { figureOf } from '../../element/attributes.js';
-import { checkAllow } from '../../model/allow.js';
-import { withLineEndAdvice } from '../../text-form/line-ends.js';
-import { optionsIn } from '../../text-form/options.js';
+import { checkAllow } from '../../model/figure/allow.js';
+import { withLineEndAdvice } from '../../model/text-form/advice/line-ends.js';
+import { optionsIn } from '../../model/text-form/options.js';
 import { type Language, languageIn } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
 import { firstViewOf } from './first-view.js';

@@ -1,6 +1,6 @@
 // What a page shows of a baked figure before any script has run. It works in Node and in a page.
 
-import { buttonsIn, changeMembership } from '../../text-form/button-line.js';
+import { buttonsIn, changeMembership } from '../../model/text-form/parser/button-line.js';
 import type { Language } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
 import { runsIn } from '../picture/picture-input.js';

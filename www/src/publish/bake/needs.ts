@@ -2,15 +2,15 @@
 
 import { figureOf, playsRecorded } from '../../element/attributes.js';
 import { can } from '../../engine/run.js';
-import { displayOf } from '../../model/display.js';
-import { type FigureOptions, viewsIn } from '../../model/figure.js';
-import { captionHighlights, DRAWING_NAMES, parseHighlight, reveals, targetsOf } from '../../model/highlight.js';
-import { timeIn } from '../../model/story.js';
+import { displayOf } from '../../model/figure/display.js';
+import { type FigureOptions, viewsIn } from '../../model/figure/figure.js';
+import { captionHighlights, DRAWING_NAMES, parseHighlight, reveals, targetsOf } from '../../model/figure/highlight.js';
+import { timeIn } from '../../model/figure/story.js';
+import type { RecordedRun } from '../../model/recorded/recorded-run.js';
+import { buttonsIn } from '../../model/text-form/parser/button-line.js';
 import { mostRows } from '../../panels/stage/voters/room.js';
-import type { RecordedRun } from '../../recorded/recorded-run.js';
 import { drawingHost } from '../../shell/figure-frame.js';
 import { canServeFigure } from '../../state/recording-in-figure.js';
-import { buttonsIn } from '../../text-form/button-line.js';
 import type { Language } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
 import { asElement } from '../picture/picture-input.js';

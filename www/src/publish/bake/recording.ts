@@ -3,9 +3,9 @@
 import { gunzipSync } from 'node:zlib';
 import { sourceOf } from '../../element/attributes.js';
 import { GZIP_MAGIC } from '../../engine/formats/link.js';
-import { DATA_URL, sourceKey } from '../../recorded/figure-file.js';
-import type { RecordedRun } from '../../recorded/recorded-run.js';
-import { hasOnlyOptions } from '../../text-form/options.js';
+import { DATA_URL, sourceKey } from '../../model/recorded/figure-file.js';
+import type { RecordedRun } from '../../model/recorded/recorded-run.js';
+import { hasOnlyOptions } from '../../model/text-form/options.js';
 import { decodeText } from '../../util/decode.js';
 import type { Attributes } from '../markdown/markup.js';
 import { recordElement } from '../markdown/recorder.js';

@@ -1,14 +1,14 @@
 // Chooses the room that a baked figure needs for its whole run. element/size.css adds the parts up.
 
-import { type FigureOptions, showsTitle, viewsIn } from '../../model/figure.js';
+import { type FigureOptions, showsTitle, viewsIn } from '../../model/figure/figure.js';
+import { isDefaultTitle } from '../../model/figure/title.js';
 import { isSpare } from '../../model/index.js';
-import { isDefaultTitle } from '../../model/title.js';
+import type { RecordedRun } from '../../model/recorded/recorded-run.js';
+import { type ButtonLine, changeMembership } from '../../model/text-form/parser/button-line.js';
 import { minimumSize } from '../../panels/stage/geometry.js';
-import type { RecordedRun } from '../../recorded/recorded-run.js';
 import { drawingHost } from '../../shell/figure-frame.js';
 import { prepareForFigure } from '../../state/recording-in-figure.js';
 import { runAhead } from '../../state/story/story.js';
-import { type ButtonLine, changeMembership } from '../../text-form/button-line.js';
 import { widthOf } from '../../ui/figure/letters.js';
 import type { Language } from '../../util/language.js';
 import { stillOf } from '../poster/moment.js';

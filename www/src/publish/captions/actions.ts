@@ -2,10 +2,10 @@
 
 import { exactMs } from '../../engine/wording/notation.js';
 import type { RecordedMove } from '../../model/directed-move.js';
+import { eventsOfStep, stateAt } from '../../model/events/step-events.js';
 import type { Action } from '../../model/index.js';
 import { isUp } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
-import { eventsOfStep, stateAt } from '../../model/step-events.js';
 import { findObstacle } from '../../narration/moves/cluster.js';
 import { describeDirected } from '../../narration/moves/staging/describe.js';
 import { describeStep } from '../../narration/steps/describe-step.js';

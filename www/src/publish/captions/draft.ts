@@ -3,9 +3,9 @@
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Cluster } from '../../engine.js';
 import { languageIn, type Strings } from '../../i18n/index.js';
+import { stateAt } from '../../model/events/step-events.js';
 import type { EventView } from '../../model/index.js';
 import { type Milestone, Milestones, type MilestoneType } from '../../model/milestones/index.js';
-import { stateAt } from '../../model/step-events.js';
 import type { UserMove } from '../../moves/user-move.js';
 import { describeCluster, type Narration, narrate } from '../../narration/moves/narrate.js';
 import type { Topic as NarrationTopic, Sentence } from '../../narration/moves/sentences.js';

@@ -1,10 +1,10 @@
 // Tells what happens to the logs: overwritten entries, snapshots, entries that are sent again, and servers that catch up.
 
-import { entryIn } from '../../model/entry-history.js';
+import { stateAt } from '../../model/events/step-events.js';
 import type { EventView, FrameServer } from '../../model/index.js';
+import { entryIn } from '../../model/logs/entry-history.js';
 import { type Call, logHas, type WriteEntry } from '../../model/milestones/index.js';
 import { compareLogs } from '../../model/reach/connectivity.js';
-import { stateAt } from '../../model/step-events.js';
 import { stagedEntry } from '../../moves/staging/staged-entries.js';
 import { overwritten } from '../../narration/phrases/logs.js';
 import { type Draft, type EventOf, only, sortedIds } from './draft.js';

@@ -7,11 +7,11 @@ import {
   isMember,
   parseConfiguration,
   type StoredConfiguration,
-} from '../../model/configurations.js';
-import { entryIn } from '../../model/entry-history.js';
-import { isRuleOn } from '../../model/majority.js';
+} from '../../model/cluster/configurations.js';
+import { isRuleOn } from '../../model/cluster/majority.js';
+import { stateAt } from '../../model/events/step-events.js';
+import { entryIn } from '../../model/logs/entry-history.js';
 import { logHas } from '../../model/milestones/index.js';
-import { stateAt } from '../../model/step-events.js';
 import type { Situation } from '../../narration/moves/situation.js';
 import { type Draft, type EventOf, groupAdjacent, lastOf, only } from './draft.js';
 import { type PostMove, withRefusal } from './recorded-moves.js';

@@ -2,7 +2,7 @@
 
 import type { Action, Cluster } from '../../engine.js';
 import type { RecordedMove } from '../../model/directed-move.js';
-import { eventsOfStep } from '../../model/step-events.js';
+import { eventsOfStep } from '../../model/events/step-events.js';
 import { directedMoves } from '../../moves/staging/recorded.js';
 import type { UserMove } from '../../narration/moves/narrate.js';
 import { TRAFFIC_CLIENT } from '../../state/operator.js';

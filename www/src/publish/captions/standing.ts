@@ -2,12 +2,12 @@
 
 import { ROLE, STATUS } from '../../engine/frame.js';
 import { percent } from '../../engine/wording/notation.js';
+import { stateAt } from '../../model/events/step-events.js';
 import type { FrameServer } from '../../model/index.js';
 import { Connectivity, compareLogs, isCandidate, isUp, quorumRulesOf } from '../../model/reach/connectivity.js';
 import { LinkHistory } from '../../model/reach/link-history.js';
 import { lossChanges } from '../../model/reach/total-loss.js';
 import { qualityOf, usualQuality } from '../../model/stage-facts.js';
-import { stateAt } from '../../model/step-events.js';
 import { findObstacle } from '../../narration/moves/cluster.js';
 import { describeUnreached } from '../../narration/moves/links.js';
 import { describeMembership } from '../../narration/moves/membership.js';

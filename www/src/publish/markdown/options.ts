@@ -1,9 +1,9 @@
 // Mistakes in the option lines of a text.
 
 import { failureOf } from '../../engine/error.js';
-import { inLine, nearest } from '../../text-form/line.js';
-import { optionsIn } from '../../text-form/options.js';
-import { textError } from '../../text-form/reasons.js';
+import { optionsIn } from '../../model/text-form/options.js';
+import { inLine, nearest } from '../../model/text-form/parser/line.js';
+import { textError } from '../../model/text-form/reasons.js';
 import type { Attributes } from './markup.js';
 
 const CHOICES = { controls: ['none', 'mini', 'full'], theme: ['dark', 'light', 'auto'], loading: ['eager', 'lazy'] };

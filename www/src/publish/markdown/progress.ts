@@ -1,4 +1,4 @@
-import type { RecordProgress } from '../../recorded/record.js';
+import type { RecordProgress } from '../../model/recorded/record.js';
 
 /** Each step is read from each server. With this many readings, a recording takes some seconds. */
 const LONG_RUN = 100_000;

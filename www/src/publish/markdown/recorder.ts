@@ -1,11 +1,11 @@
 // Runs the text of a fenced block in Node, for the Markdown plugins and the commands `bake`, `record` and `compile`.
 
 import { failureOf } from '../../engine/error.js';
+import { withLineEndAdvice } from '../../model/text-form/advice/line-ends.js';
+import { optionsIn } from '../../model/text-form/options.js';
+import { withoutButtons } from '../../model/text-form/parser/buttons.js';
+import { checkLength } from '../../model/text-form/parser/parse.js';
 import { isTextFormInPlace, openSource } from '../../state/source.js';
-import { withoutButtons } from '../../text-form/buttons.js';
-import { withLineEndAdvice } from '../../text-form/line-ends.js';
-import { optionsIn } from '../../text-form/options.js';
-import { checkLength } from '../../text-form/parse.js';
 import { type RecordFigureOptions, recordFigure, toDataUrl } from '../record-figure.js';
 import type { Attributes } from './markup.js';
 import { checkOptions, inOptionLine } from './options.js';

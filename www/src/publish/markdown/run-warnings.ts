@@ -3,15 +3,15 @@
 import { MEMBER } from '../../engine/frame.js';
 import { can } from '../../engine/run.js';
 import type { Cluster, EventView } from '../../engine.js';
-import { parseAllow } from '../../model/allow.js';
-import { displayOf } from '../../model/display.js';
-import type { FigureOptions } from '../../model/figure.js';
+import { parseAllow } from '../../model/figure/allow.js';
+import { displayOf } from '../../model/figure/display.js';
+import type { FigureOptions } from '../../model/figure/figure.js';
 import { isSpare } from '../../model/index.js';
+import { leadership } from '../../model/text-form/compiler/trial.js';
+import { optionLines } from '../../model/text-form/parser/option-lines.js';
+import type { Script } from '../../model/text-form/script.js';
 import { linesOf, openSource, type Source } from '../../state/source.js';
 import { runAhead } from '../../state/story/story.js';
-import { optionLines } from '../../text-form/option-lines.js';
-import type { Script } from '../../text-form/script.js';
-import { leadership } from '../../text-form/trial.js';
 import { type FigureAttributes, readFigure } from '../record-figure.js';
 
 const ALL_EVENTS = 1_000_000;

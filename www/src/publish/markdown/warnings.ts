@@ -1,10 +1,10 @@
 // The warnings of a figure, for the Embed page, the commands and the Markdown plugins.
 
-import { withoutButtons } from '../../text-form/buttons.js';
-import { openQuotes } from '../../text-form/open-quotes.js';
-import { ignoredAllow } from '../../text-form/option-lines.js';
-import { parse } from '../../text-form/parse.js';
-import type { Script } from '../../text-form/script.js';
+import { openQuotes } from '../../model/text-form/advice/open-quotes.js';
+import { withoutButtons } from '../../model/text-form/parser/buttons.js';
+import { ignoredAllow } from '../../model/text-form/parser/option-lines.js';
+import { parse } from '../../model/text-form/parser/parse.js';
+import type { Script } from '../../model/text-form/script.js';
 import type { FigureAttributes } from '../record-figure.js';
 import { inFile } from './place.js';
 import { runWarnings } from './run-warnings.js';

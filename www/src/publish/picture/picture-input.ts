@@ -1,8 +1,8 @@
 // Reads the attributes and the recording of a figure outside an element. It works in Node and in a page.
 
 import type { Attributes as AttributeReader } from '../../element/attributes.js';
-import { RecordedRun } from '../../recorded/recorded-run.js';
-import { optionsIn } from '../../text-form/options.js';
+import { RecordedRun } from '../../model/recorded/recorded-run.js';
+import { optionsIn } from '../../model/text-form/options.js';
 import { type Language, languageIn } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
 

@@ -1,6 +1,6 @@
 // Arranges the title, the badges, the views and the caption of one moment in a picture.
 
-import type { FigureOptions } from '../../model/figure.js';
+import type { FigureOptions } from '../../model/figure/figure.js';
 import { fromTheRight, isRightToLeft } from '../../ui/figure/direction.js';
 import type { TextMark } from '../../ui/figure/marks.js';
 import { sentences } from '../poster/alternative.js';

@@ -1,7 +1,7 @@
 // A figure's moment, or several as panels, as one SVG document that stands alone.
 
 import { figureOf } from '../../element/attributes.js';
-import { type FigureOptions, showsTitle } from '../../model/figure.js';
+import { type FigureOptions, showsTitle } from '../../model/figure/figure.js';
 import { MIN_FONT } from '../../panels/stage/spots.js';
 import { prepareForFigure } from '../../state/recording-in-figure.js';
 import { runAhead } from '../../state/story/story.js';

@@ -1,11 +1,11 @@
 // The text alternatives of a poster's pictures.
 
 import { namesIn } from '../../i18n/named.js';
-import { isInventedCommit } from '../../model/given-logs.js';
+import { type ClusterMembership, type MemberStatus, readMembership } from '../../model/cluster/membership.js';
+import { isOldLeader } from '../../model/cluster/old-leaders.js';
 import { appearance, isSpare } from '../../model/index.js';
-import type { Overwritten } from '../../model/log-cells.js';
-import { type ClusterMembership, type MemberStatus, readMembership } from '../../model/membership.js';
-import { isOldLeader } from '../../model/old-leaders.js';
+import { isInventedCommit } from '../../model/logs/given-logs.js';
+import type { Overwritten } from '../../model/logs/log-cells.js';
 import type { Arrow } from '../../panels/diagram/history.js';
 import { findPartitionGroups } from '../../panels/stage/facts.js';
 import { describeServer } from '../../ui/describe-server.js';

@@ -1,10 +1,10 @@
 // The requests of clients, with their answers.
 
-import { hasClient, targetsOf } from '../../model/highlight.js';
+import { isExpired, recentOperations } from '../../model/clients/requests.js';
+import { isStale } from '../../model/clients/stale-reads.js';
+import { hasClient, targetsOf } from '../../model/figure/highlight.js';
 import type { OperationView } from '../../model/index.js';
-import { isExpired, recentOperations } from '../../model/requests.js';
 import type { ClientFact } from '../../model/stage-facts.js';
-import { isStale } from '../../model/stale-reads.js';
 import { clientNames, clientSpots, MARGIN } from '../../panels/stage/client-mark.js';
 import { readData, type StageData } from '../../panels/stage/facts.js';
 import { type Geometry, lineHeight } from '../../panels/stage/geometry.js';

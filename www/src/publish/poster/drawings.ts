@@ -1,6 +1,6 @@
 // The drawing that a highlight names. `vote` and `copies` are drawn, and the others are given as text.
 
-import { type DrawingName, targetsOf } from '../../model/highlight.js';
+import { type DrawingName, targetsOf } from '../../model/figure/highlight.js';
 import { drawing as append } from '../../panels/drawings/append.js';
 import { type CopiesFacts, type Count, drawing as copies, copiesText } from '../../panels/drawings/copies.js';
 import { drawing as cow } from '../../panels/drawings/cow.js';

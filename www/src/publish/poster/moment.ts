@@ -3,12 +3,12 @@
 import { core as en } from '../../i18n/en/core.js';
 import { withNames } from '../../i18n/named.js';
 import { core as zh } from '../../i18n/zh/core.js';
-import { displayOf } from '../../model/display.js';
-import { type FigureOptions, showsText, viewsIn } from '../../model/figure.js';
-import { captionHighlights, parseHighlight } from '../../model/highlight.js';
-import { limitAt, momentAt, placeOf } from '../../model/story.js';
-import { isDefaultTitle } from '../../model/title.js';
-import type { RecordedRun } from '../../recorded/recorded-run.js';
+import { displayOf } from '../../model/figure/display.js';
+import { type FigureOptions, showsText, viewsIn } from '../../model/figure/figure.js';
+import { captionHighlights, parseHighlight } from '../../model/figure/highlight.js';
+import { limitAt, momentAt, placeOf } from '../../model/figure/story.js';
+import { isDefaultTitle } from '../../model/figure/title.js';
+import type { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { matchPosition } from '../../shell/comparison.js';
 import { prepareForFigure } from '../../state/recording-in-figure.js';
 import { moveTo } from '../../state/story/pacing.js';

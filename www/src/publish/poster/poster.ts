@@ -1,11 +1,11 @@
 // The poster of a figure. Its views are separate pictures and its caption is text, so poster.css can lay it out for any width.
 
 import { serverNames } from '../../i18n/named.js';
-import { parseAllow } from '../../model/allow.js';
-import { captionParts, mentionLooks, unbrokenParts } from '../../model/caption-parts.js';
-import { type FigureOptions, showsTitle } from '../../model/figure.js';
-import { momentAt } from '../../model/story.js';
-import type { RecordedRun } from '../../recorded/recorded-run.js';
+import { parseAllow } from '../../model/figure/allow.js';
+import { captionParts, mentionLooks, unbrokenParts } from '../../model/figure/caption-parts.js';
+import { type FigureOptions, showsTitle } from '../../model/figure/figure.js';
+import { momentAt } from '../../model/figure/story.js';
+import type { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { isRightToLeft } from '../../ui/figure/direction.js';
 import type { Language } from '../../util/language.js';
 import { escaped } from '../bake/page/tags.js';

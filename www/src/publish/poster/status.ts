@@ -1,5 +1,5 @@
-import type { FigureOptions } from '../../model/figure.js';
-import { mainViolation } from '../../model/invariants.js';
+import { mainViolation } from '../../model/cluster/invariants.js';
+import type { FigureOptions } from '../../model/figure/figure.js';
 import { rulesEverOff } from '../../state/modified.js';
 import type { Scene } from './view.js';
 

@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import type { Highlight } from '../../model/highlight.js';
-import type { Story } from '../../model/story.js';
+import type { Highlight } from '../../model/figure/highlight.js';
+import type { Story } from '../../model/figure/story.js';
 import type { Sequence } from '../../panels/sequence/sequence.js';
 import { type TextMark, text } from '../../ui/figure/marks.js';
 import { LIGHT } from './colours.js';

@@ -1,7 +1,7 @@
 // Chooses and draws the views of a poster or a picture.
 
 import { can } from '../../engine/run.js';
-import { type FigureOptions, type ViewName, viewsIn } from '../../model/figure.js';
+import { type FigureOptions, type ViewName, viewsIn } from '../../model/figure/figure.js';
 import { isSpare } from '../../model/index.js';
 import { minimumSize } from '../../panels/stage/geometry.js';
 import { drawingHost } from '../../shell/figure-frame.js';

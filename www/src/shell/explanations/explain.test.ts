@@ -9,8 +9,8 @@ import { en } from '../../i18n/en/index.js';
 import { withNames } from '../../i18n/named.js';
 import { zh } from '../../i18n/zh/index.js';
 import { isSpare, KIND_NAMES } from '../../model/index.js';
+import { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { record } from '../../publish/markdown/recorder.js';
-import { RecordedRun } from '../../recorded/recorded-run.js';
 import { type DrawnCell, type Explanation, explainCell, explainMessage, explainTimer } from './explain.js';
 
 const said = (explanation: Explanation | null) => explanation && `${explanation.heading} | ${explanation.text}`;

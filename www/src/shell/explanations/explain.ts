@@ -3,10 +3,10 @@
 import { ROLE, STATUS, TIMER } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import { mayCampaign } from '../../model/campaigns.js';
-import { type GivenLogs, isGivenEntry } from '../../model/given-logs.js';
+import { mayCampaign } from '../../model/cluster/campaigns.js';
 import { type FrameMessage, type FrameServer, KIND_NAMES, type LogEntryView } from '../../model/index.js';
-import { LETTER, type Mark, type Overwritten } from '../../model/log-cells.js';
+import { type GivenLogs, isGivenEntry } from '../../model/logs/given-logs.js';
+import { LETTER, type Mark, type Overwritten } from '../../model/logs/log-cells.js';
 import { describeWindow } from '../../panels/logs/labels.js';
 import { referenceOf } from '../../panels/logs/log-conflicts.js';
 import { languageIn } from '../../util/language.js';

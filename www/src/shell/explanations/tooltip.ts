@@ -1,5 +1,5 @@
 import { can } from '../../engine/run.js';
-import { LETTER, type Mark, type Overwritten } from '../../model/log-cells.js';
+import { LETTER, type Mark, type Overwritten } from '../../model/logs/log-cells.js';
 import { whileAlive } from '../../state/failure.js';
 import type { Store } from '../../state/store.js';
 import { screenScale } from '../../ui/screen-scale.js';

@@ -1,5 +1,5 @@
 import { can, type Run } from '../../engine/run.js';
-import type { Story } from '../../model/story.js';
+import type { Story } from '../../model/figure/story.js';
 import { lessonFor } from '../lessons.js';
 import type { Store } from '../store.js';
 import { runAhead } from '../story/story.js';

@@ -1,5 +1,5 @@
 import type { Run } from '../../engine/run.js';
-import { endOf, hasReached, type Moment, type Story } from '../../model/story.js';
+import { endOf, hasReached, type Moment, type Story } from '../../model/figure/story.js';
 import type { Store } from '../store.js';
 import { Playback } from './playback.js';
 

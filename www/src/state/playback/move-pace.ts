@@ -2,7 +2,7 @@
 
 import { MEMBER, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import type { Knot, Position } from '../../model/story.js';
+import type { Knot, Position } from '../../model/figure/story.js';
 import { stateBefore, type UserMove } from '../../moves/user-move.js';
 import { MAX_SPAN, planPace, positionOf } from '../story/pacing.js';
 import { pacedRun } from '../story/story.js';

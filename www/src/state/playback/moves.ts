@@ -3,8 +3,8 @@
 import { signal } from '@preact/signals-core';
 import type { Run } from '../../engine/run.js';
 import type { Cluster } from '../../engine.js';
+import type { Story } from '../../model/figure/story.js';
 import type { Words } from '../../model/index.js';
-import type { Story } from '../../model/story.js';
 import type { MoveRequest } from '../../moves/offer.js';
 import { findScriptKey, makeMove } from '../../moves/play.js';
 import { describeCluster, type Narration, type narrate, type UserMove } from '../../narration/moves/narrate.js';

@@ -1,4 +1,4 @@
-import { extendedTo, type Story } from '../../model/story.js';
+import { extendedTo, type Story } from '../../model/figure/story.js';
 import { Playback } from './playback.js';
 
 /**

@@ -1,9 +1,9 @@
 import { computed, signal } from '@preact/signals-core';
 import { can, type Run } from '../../engine/run.js';
-import { captionOf } from '../../model/caption.js';
-import { type FigureOptions, showsText } from '../../model/figure.js';
+import { captionOf } from '../../model/figure/caption.js';
+import { type FigureOptions, showsText } from '../../model/figure/figure.js';
+import { type Moment, momentAt, type Story } from '../../model/figure/story.js';
 import type { Words } from '../../model/index.js';
-import { type Moment, momentAt, type Story } from '../../model/story.js';
 import type { Store } from '../store.js';
 import { readingMs } from '../story/story-player.js';
 

@@ -1,4 +1,4 @@
-import { momentAt, type Story } from '../../model/story.js';
+import { momentAt, type Story } from '../../model/figure/story.js';
 import { pictureKey } from '../story/story-pictures.js';
 import { Playback } from './playback.js';
 

@@ -2,7 +2,7 @@ import * as is from '../../engine/arguments.js';
 import { can } from '../../engine/run.js';
 import { condition } from '../../engine/shapes.js';
 import { Cluster, MAX_SERVERS } from '../../engine.js';
-import { readDisplay, withDisplay } from '../../model/display.js';
+import { readDisplay, withDisplay } from '../../model/figure/display.js';
 import type { MembershipGoal } from '../../model/sandbox.js';
 import { findTab } from '../../model/tabs.js';
 import type { Mark } from '../author-marks.js';

@@ -1,8 +1,8 @@
 import { type Packed, sizeOf } from '../../engine/formats/transcript.js';
 import { can, type Run } from '../../engine/run.js';
-import type { BreakWhen } from '../../model/breakpoints.js';
-import { type Display, displayOf } from '../../model/display.js';
+import { type Display, displayOf } from '../../model/figure/display.js';
 import type { Selection } from '../../model/index.js';
+import type { BreakWhen } from '../../model/lab/breakpoints.js';
 import type { Mark } from '../author-marks.js';
 import type { AuthorNotes } from '../author-state.js';
 import type { BranchNotes } from '../branches.js';

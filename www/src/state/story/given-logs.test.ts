@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import type { FigureOptions } from '../../model/figure.js';
-import { FROM_LOGS, type Story, startOf } from '../../model/story.js';
+import type { FigureOptions } from '../../model/figure/figure.js';
+import { FROM_LOGS, type Story, startOf } from '../../model/figure/story.js';
 import { openSource } from '../source.js';
 import { runAhead } from './story.js';
 

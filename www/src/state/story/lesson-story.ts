@@ -1,11 +1,11 @@
 import { can, type Run } from '../../engine/run.js';
 import { Cluster } from '../../engine.js';
-import { displayOf, withDisplay } from '../../model/display.js';
-import { parseHighlight } from '../../model/highlight.js';
+import { displayOf, withDisplay } from '../../model/figure/display.js';
+import { parseHighlight } from '../../model/figure/highlight.js';
+import { hasReached, type Moment, type Story } from '../../model/figure/story.js';
 import type { Condition, Scenario } from '../../model/index.js';
-import { type Anchor, type LessonRun, plainText, runKey } from '../../model/lesson.js';
+import { type Anchor, type LessonRun, plainText, runKey } from '../../model/lessons/lesson.js';
 import { pageError } from '../../model/reasons.js';
-import { hasReached, type Moment, type Story } from '../../model/story.js';
 import { lessonFor, type RunLesson, rememberLesson } from '../lessons.js';
 import { lessonOf, scenarioJson, scenarioNames } from '../scenarios.js';
 import { moveTo, type PacedRun, positionOf } from './pacing.js';

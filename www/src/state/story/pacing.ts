@@ -1,4 +1,4 @@
-import { hasReached, type Knot, type Position } from '../../model/story.js';
+import { hasReached, type Knot, type Position } from '../../model/figure/story.js';
 import type { Playable } from '../../player.js';
 
 /** A run whose pace can be planned. */

@@ -1,6 +1,6 @@
 import { Cluster } from '../../engine.js';
-import type { FigureOptions } from '../../model/figure.js';
-import type { Story } from '../../model/story.js';
+import type { FigureOptions } from '../../model/figure/figure.js';
+import type { Story } from '../../model/figure/story.js';
 import { lessonFor, rememberLesson } from '../lessons.js';
 import { runAhead } from './story.js';
 

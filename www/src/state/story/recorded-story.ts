@@ -1,4 +1,4 @@
-import type { RecordedRun } from '../../recorded/recorded-run.js';
+import type { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { rememberLesson } from '../lessons.js';
 import { buildStory, pacedRun } from './story.js';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { story as landingText } from '../../../app/landing/story.js';
 import { STATUS } from '../../engine.js';
-import type { FigureOptions } from '../../model/figure.js';
-import { momentAt, type Story } from '../../model/story.js';
-import { optionsIn } from '../../text-form/options.js';
+import type { FigureOptions } from '../../model/figure/figure.js';
+import { momentAt, type Story } from '../../model/figure/story.js';
+import { optionsIn } from '../../model/text-form/options.js';
 import { openSource, type Source } from '../source.js';
 import { pacedRun, runAhead } from './story.js';
 import { StoryPlayer } from './story-player.js';

@@ -2,7 +2,7 @@
 // which moment a figure shows before it is played.
 
 import type { Run, RunState } from '../../engine/run.js';
-import type { Moment } from '../../model/story.js';
+import type { Moment } from '../../model/figure/story.js';
 
 /** The state that a caption can describe. Messages and timers are left out, because they change all the time. */
 function pictureOf(run: RunState): { servers: string[]; cuts: string[]; violations: number } {

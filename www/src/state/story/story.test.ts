@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import { endOf, momentAt, placeOf } from '../../model/story.js';
+import { endOf, momentAt, placeOf } from '../../model/figure/story.js';
 import { MAX_SPAN } from './pacing.js';
 import { pacedRun, runAhead } from './story.js';
 import { StoryPlayer } from './story-player.js';

@@ -1,8 +1,6 @@
 import { type FrameMessage, MESSAGE_KIND } from '../../engine/frame.js';
 import { can, type Run } from '../../engine/run.js';
-import { checkViews, type FigureOptions, viewsIn } from '../../model/figure.js';
-import { findGivenLogs } from '../../model/given-logs.js';
-import { pageError } from '../../model/reasons.js';
+import { checkViews, type FigureOptions, viewsIn } from '../../model/figure/figure.js';
 import {
   endOf,
   FROM_LOGS,
@@ -15,7 +13,9 @@ import {
   startOf,
   timeIn,
   unknownMoment,
-} from '../../model/story.js';
+} from '../../model/figure/story.js';
+import { findGivenLogs } from '../../model/logs/given-logs.js';
+import { pageError } from '../../model/reasons.js';
 import { lessonFor } from '../lessons.js';
 import { moveTo, type PacedRun, planPace, positionOf } from './pacing.js';
 import { markOutdatedSteps, pickPreviewMoment } from './story-pictures.js';

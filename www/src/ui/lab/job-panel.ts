@@ -1,6 +1,6 @@
 import { Cluster } from '../../engine.js';
-import type { TakeCommand } from '../../model/found-run.js';
 import type { RuleName, RuleView } from '../../model/index.js';
+import type { TakeCommand } from '../../model/lab/found-run.js';
 import { addressWith, copyAddress } from '../../state/addresses.js';
 import { beginsModified } from '../../state/modified.js';
 import { download } from '../../util/download.js';

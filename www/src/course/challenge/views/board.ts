@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from 'lit';
 import { languageIn, type Strings } from '../../../i18n/index.js';
-import type { Bilingual } from '../../../model/lesson.js';
+import type { Bilingual } from '../../../model/lessons/lesson.js';
 import type { PlayedMove } from '../../challenge/index.js';
 import type { ChallengeSession } from './session.js';
 import { type BoardWords, WORDS } from './strings.js';

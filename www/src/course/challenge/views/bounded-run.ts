@@ -1,5 +1,5 @@
 import type { Run } from '../../../engine/run.js';
-import type { Position } from '../../../model/story.js';
+import type { Position } from '../../../model/figure/story.js';
 
 export interface Bounds {
   start: Position;

@@ -2,13 +2,13 @@
 
 import { ROLE } from '../../../engine/frame.js';
 import type { Run } from '../../../engine/run.js';
+import { hasMajorityRule, isRuleOn } from '../../../model/cluster/majority.js';
 import type { RecordedMove } from '../../../model/directed-move.js';
+import { stateAt } from '../../../model/events/step-events.js';
 import type { EventView, FrameServer } from '../../../model/index.js';
-import { hasMajorityRule, isRuleOn } from '../../../model/majority.js';
 import { type Milestone, type MilestoneType, milestonesAround } from '../../../model/milestones/index.js';
 import { compareLogs, isUp } from '../../../model/reach/connectivity.js';
 import { Reach } from '../../../model/reach/reach.js';
-import { stateAt } from '../../../model/step-events.js';
 import { leaderFor } from '../../../moves/staging/offer.js';
 import { firstReplicated, isStoredElsewhere, stagedEntry } from '../../../moves/staging/staged-entries.js';
 import { languageIn } from '../../../util/language.js';

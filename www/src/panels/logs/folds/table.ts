@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Strings } from '../../../i18n/index.js';
-import { type Cell, cellsOf, type LogRow } from '../../../model/log-cells.js';
+import { type Cell, cellsOf, type LogRow } from '../../../model/logs/log-cells.js';
 import { textPx } from '../columns.js';
 import { type Cursor, cellOf, type Grid, indexesOf, serverHead, withRemoval } from '../grid.js';
 import { type Column, isUnfolded, lastOf, rangeText, totalPx } from './layout.js';

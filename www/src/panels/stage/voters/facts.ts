@@ -2,10 +2,10 @@
 
 import { ROLE } from '../../../engine/frame.js';
 import type { Run } from '../../../engine/run.js';
-import { hasBit, isJoint, isVoter } from '../../../model/configurations.js';
+import { hasBit, isJoint, isVoter } from '../../../model/cluster/configurations.js';
+import { countVoters, hasMajorityRule } from '../../../model/cluster/majority.js';
+import type { ClusterMembership } from '../../../model/cluster/membership.js';
 import type { FrameServer } from '../../../model/index.js';
-import { countVoters, hasMajorityRule } from '../../../model/majority.js';
-import type { ClusterMembership } from '../../../model/membership.js';
 import { canFollow } from '../../../model/reach/links.js';
 import { totalLossAt } from '../../../model/reach/total-loss.js';
 import { countsVoters, type VoterGroup } from './room.js';

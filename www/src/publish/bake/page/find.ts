@@ -14,7 +14,7 @@ import {
   type Tree,
   textOf,
 } from '../../../element/fence-markup.js';
-import { optionsIn } from '../../../text-form/options.js';
+import { optionsIn } from '../../../model/text-form/options.js';
 import type { Attributes } from '../../markdown/markup.js';
 import { all, closest, first, lineage, locationOf, matches } from './html.js';
 

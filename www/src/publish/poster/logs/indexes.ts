@@ -1,7 +1,7 @@
 // A table of the log indexes that a highlight asks for.
 
 import { serverNames } from '../../../i18n/named.js';
-import { type Detail, reveals } from '../../../model/highlight.js';
+import { type Detail, reveals } from '../../../model/figure/highlight.js';
 import { appearance, type FrameServer, isSpare } from '../../../model/index.js';
 import { indexFacts } from '../../../panels/drawings/indexes.js';
 import { fittedNames } from '../../../ui/figure/names.js';

@@ -1,8 +1,8 @@
 // What the logs of a poster or a picture contain.
 
-import { isGivenEntry } from '../../../model/given-logs.js';
-import { hasEntry, reveals } from '../../../model/highlight.js';
+import { hasEntry, reveals } from '../../../model/figure/highlight.js';
 import type { LogEntryView, LogWindow } from '../../../model/index.js';
+import { isGivenEntry } from '../../../model/logs/given-logs.js';
 import { type Commits, commitsOf } from '../../../panels/logs/commits.js';
 import { describeWindow } from '../../../panels/logs/labels.js';
 import { LogHistory } from '../../../panels/logs/log-history.js';

@@ -1,6 +1,6 @@
 // The shapes that the logs of a poster share with their key.
 
-import type { Overwritten } from '../../../model/log-cells.js';
+import type { Overwritten } from '../../../model/logs/log-cells.js';
 import { box, type Mark, n, type PathMark, path } from '../../../ui/figure/marks.js';
 import { measure } from '../../../ui/figure/text.js';
 import { LIGHT, tintOf } from '../colours.js';

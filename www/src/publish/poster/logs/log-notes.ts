@@ -1,8 +1,8 @@
 // The lines below the logs of a poster or a picture.
 
-import { isGivenEntry } from '../../../model/given-logs.js';
-import { hasEntry } from '../../../model/highlight.js';
+import { hasEntry } from '../../../model/figure/highlight.js';
 import type { LogWindow } from '../../../model/index.js';
+import { isGivenEntry } from '../../../model/logs/given-logs.js';
 import { describeEntry } from '../../../panels/logs/labels.js';
 import type { LogHistory } from '../../../panels/logs/log-history.js';
 import { fitted } from '../../../ui/figure/letters.js';

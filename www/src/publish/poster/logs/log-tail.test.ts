@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { figureOf } from '../../../element/attributes.js';
-import type { FigureOptions } from '../../../model/figure.js';
+import type { FigureOptions } from '../../../model/figure/figure.js';
 import { type Columns, linesNeeded } from '../../../panels/logs/columns.js';
 import { tailOf } from '../../../panels/logs/tail.js';
 import { asElement, runsIn } from '../../bake/recording.js';

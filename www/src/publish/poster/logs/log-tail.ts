@@ -1,8 +1,8 @@
 // Asks the figure's own code which columns the logs of a poster leave out.
 
 import { serverNames } from '../../../i18n/named.js';
-import { targetsOf } from '../../../model/highlight.js';
-import { cellsOf } from '../../../model/log-cells.js';
+import { targetsOf } from '../../../model/figure/highlight.js';
+import { cellsOf } from '../../../model/logs/log-cells.js';
 import { capacity, extentOf, minCellPx, type Span } from '../../../panels/logs/axis.js';
 import { type Columns, fitsAllNames, headOf, revealedMarks } from '../../../panels/logs/columns.js';
 import { referenceOf } from '../../../panels/logs/log-conflicts.js';

@@ -1,12 +1,12 @@
 // The logs of a poster or a picture, aligned by index.
 
 import { serverNames } from '../../../i18n/named.js';
-import { isGivenEntry } from '../../../model/given-logs.js';
-import { hasServer, reveals, targetsOf } from '../../../model/highlight.js';
+import { type MemberStatus, readMembership } from '../../../model/cluster/membership.js';
+import { isOldLeader } from '../../../model/cluster/old-leaders.js';
+import { hasServer, reveals, targetsOf } from '../../../model/figure/highlight.js';
 import { appearance, type FrameServer, isSpare, type LogWindow } from '../../../model/index.js';
-import { conflictOf, type Overwritten } from '../../../model/log-cells.js';
-import { type MemberStatus, readMembership } from '../../../model/membership.js';
-import { isOldLeader } from '../../../model/old-leaders.js';
+import { isGivenEntry } from '../../../model/logs/given-logs.js';
+import { conflictOf, type Overwritten } from '../../../model/logs/log-cells.js';
 import type { Columns } from '../../../panels/logs/columns.js';
 import type { Commits } from '../../../panels/logs/commits.js';
 import { referenceOf } from '../../../panels/logs/log-conflicts.js';

@@ -1,7 +1,7 @@
 // The links of a poster's ring, and the walls of a partition.
 
-import { targetsOf } from '../../../model/highlight.js';
-import type { ClusterMembership } from '../../../model/membership.js';
+import type { ClusterMembership } from '../../../model/cluster/membership.js';
+import { targetsOf } from '../../../model/figure/highlight.js';
 import { type Geometry, type Point, serverPosition } from '../../../panels/stage/geometry.js';
 import { APART, alongLink, linkPath, tip } from '../../../panels/stage/link-path.js';
 import { type Box, IMPORTANCE } from '../../../panels/stage/placement.js';

@@ -1,6 +1,6 @@
 // The messages in flight on a poster's ring.
 
-import { hasMessage, reveals } from '../../../model/highlight.js';
+import { hasMessage, reveals } from '../../../model/figure/highlight.js';
 import { type FrameMessage, KIND_NAMES } from '../../../model/index.js';
 import { messagesAtRest } from '../../../panels/stage/at-rest.js';
 import { type Geometry, lane } from '../../../panels/stage/geometry.js';

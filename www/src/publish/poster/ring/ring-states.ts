@@ -1,6 +1,6 @@
 // The state machines in a poster's ring.
 
-import { reveals } from '../../../model/highlight.js';
+import { reveals } from '../../../model/figure/highlight.js';
 import type { Geometry } from '../../../panels/stage/geometry.js';
 import { type Box, IMPORTANCE } from '../../../panels/stage/placement.js';
 import { sharedLines, stateSpots, valueTexts } from '../../../panels/stage/states.js';

@@ -1,10 +1,10 @@
 // The servers of a poster, with their links and the messages in flight.
 
 import { serverNames } from '../../../i18n/named.js';
-import { hasServer } from '../../../model/highlight.js';
+import { type ClusterMembership, type MemberStatus, readMembership } from '../../../model/cluster/membership.js';
+import { isOldLeader } from '../../../model/cluster/old-leaders.js';
+import { hasServer } from '../../../model/figure/highlight.js';
 import { appearance, type FrameServer } from '../../../model/index.js';
-import { type ClusterMembership, type MemberStatus, readMembership } from '../../../model/membership.js';
-import { isOldLeader } from '../../../model/old-leaders.js';
 import { layOutCaption } from '../../../panels/stage/caption.js';
 import { findPartitionGroups } from '../../../panels/stage/facts.js';
 import { type Geometry, layOut, layOutInPost, minimumSize, serverPosition } from '../../../panels/stage/geometry.js';

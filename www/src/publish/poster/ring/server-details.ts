@@ -1,8 +1,8 @@
 // What a poster says about each server, besides its role, term and state machine.
 
 import { can } from '../../../engine/run.js';
-import { reveals } from '../../../model/highlight.js';
-import type { ClusterMembership, MemberStatus } from '../../../model/membership.js';
+import type { ClusterMembership, MemberStatus } from '../../../model/cluster/membership.js';
+import { reveals } from '../../../model/figure/highlight.js';
 import { NO_FACTS } from '../../../model/stage-facts.js';
 import { NO_STATE, snapshotProgress } from '../../../panels/stage/facts.js';
 import { activityDetails, highlightedDetails, type ServerNotes } from '../../../panels/stage/server-mark.js';

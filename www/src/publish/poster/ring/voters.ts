@@ -1,7 +1,7 @@
 // The voter table below the ring of a poster or a picture.
 
-import { reveals } from '../../../model/highlight.js';
-import type { ClusterMembership } from '../../../model/membership.js';
+import type { ClusterMembership } from '../../../model/cluster/membership.js';
+import { reveals } from '../../../model/figure/highlight.js';
 import { voterFacts } from '../../../panels/stage/voters/facts.js';
 import { voterGroups } from '../../../panels/stage/voters/room.js';
 import { drawVoterTable } from '../../../panels/stage/voters/table.js';

@@ -1,6 +1,0 @@
-import type { Scenario, Words } from './index.js';
-
-/** What a script says about the moment after so many of its lines. */
-export function captionOf({ script }: Scenario, linesDone: number): Words | null {
-  return script?.slice(0, linesDone).findLast(({ caption }) => caption)?.caption ?? null;
-}

@@ -1,0 +1,72 @@
+// What the clients of a run have asked last.
+
+import type { Run, RunState } from '../../engine/run.js';
+import type { OperationView, ViolationView } from '../index.js';
+import type { ClientFact } from '../stage-facts.js';
+import { isStale } from './stale-reads.js';
+
+/** Clients are looked for in this many of the latest operations. */
+const WINDOW = 64;
+const RECENT_EVENTS = 500;
+const MAX_CLIENTS = 4;
+
+export function recentOperations(run: RunState): OperationView[] {
+  return run.history({ since: Math.max(0, run.frame().header.clients - WINDOW), limit: WINDOW });
+}
+
+/** A few clients, the one with the latest request first. Those that are `named` take precedence. */
+export function latestRequests(
+  run: Run,
+  operations: readonly OperationView[],
+  violations: readonly ViolationView[],
+  named: readonly string[],
+): ClientFact[] {
+  const clients = new Map<string, ClientFact>();
+  const latest = [...new Set(operations.map(({ client }) => client).reverse())];
+  const shown = latest.toSorted((a, b) => Number(named.includes(b)) - Number(named.includes(a))).slice(0, MAX_CLIENTS);
+  for (const operation of operations.toReversed()) {
+    if (clients.has(operation.client) || !shown.includes(operation.client)) continue;
+    const stale = isStaleRead(operation, operations, violations);
+    clients.set(operation.client, { operation, server: operation.server ?? serverAsked(run, operation), stale });
+  }
+  return [...clients.values()];
+}
+
+/** Whether the server has reached the term of a leader that was elected after its answer. The evidence of a fault never expires. */
+export function isExpired(run: Run, { operation: { returnedMs }, server, stale }: ClientFact): boolean {
+  if (returnedMs === null || !server || stale) return false;
+  const term = run.frame().servers[server - 1]?.term ?? 0;
+  // A recording keeps the elections that were won, but not every change of term.
+  return (
+    run
+      .lastEvents({ kinds: ['becomeLeader'], limit: WINDOW })
+      .some((win) => win.kind === 'becomeLeader' && win.timeMs > returnedMs && win.data.term <= term) &&
+    run.violations().length === 0
+  );
+}
+
+/** Whether the history or the checker shows that a read returned an outdated value. */
+export const isStaleRead = (
+  read: OperationView,
+  operations: readonly OperationView[],
+  violations: readonly ViolationView[],
+): boolean => isStale(read, operations) || violations.some((violation) => isAbout(violation, read));
+
+/** Where a request went that no server has accepted. */
+function serverAsked(run: Run, { id, client, calledMs }: OperationView): number | null {
+  const since = Math.max(0, run.frame().header.events - RECENT_EVENTS);
+  const events = run.lastEvents({ since, kinds: ['asked', 'acted'], limit: 4 * MAX_CLIENTS });
+  const request = events.find((event) => {
+    if (event.kind === 'asked') return event.data.operation === id;
+    return (
+      event.kind === 'acted' && event.timeMs === calledMs && 'client' in event.data && event.data.client === client
+    );
+  });
+  return request?.server ?? null;
+}
+
+/** Whether the checker reports this read as not linearizable. */
+function isAbout({ contradiction: [call, answer] }: ViolationView, read: OperationView): boolean {
+  if (read.kind !== 'get' || read.outcome !== 'ok' || call.type !== 'acknowledged') return false;
+  return call.called === read.calledMs && 'server' in answer && answer.server === read.server;
+}

@@ -1,0 +1,134 @@
+// Which servers vote, learn, leave or are removed at one step. Drawings and captions both take it from here.
+
+import { MEMBER, STATUS } from '../../engine/frame.js';
+import type { RunState } from '../../engine/run.js';
+import { type Frame, isSpare, leaderOf } from '../index.js';
+import type { Membership } from '../stage-facts.js';
+import {
+  type Configuration,
+  configurationIndexes,
+  initialConfiguration,
+  isJoint,
+  isMember,
+  type StoredConfiguration,
+  storedConfigurations,
+} from './configurations.js';
+import { isQuorum } from './majority.js';
+
+/** One server's place in the cluster. */
+export interface MemberStatus {
+  /** The configuration that it uses. It has no voters while the server knows none. */
+  configuration: Configuration;
+  /** It knows no configuration, or one from before the agreed one. */
+  isOutdated: boolean;
+  /** `null` for an ordinary voter. */
+  member: Membership | null;
+  /** `removed`: a majority of the new voters stores its removal. `leaving`: so far only fewer do. */
+  exit: 'leaving' | 'removed' | null;
+  /** The entry that removed it, if a log still has that. */
+  removedAt: number | null;
+  /** How many entries a learner lacks while it catches up. */
+  behind: number;
+}
+
+export interface ClusterMembership {
+  /** For the servers from 1 on. */
+  servers: readonly MemberStatus[];
+  /** The latest configuration that a majority of its voters stores, crashed or not. */
+  agreed: Configuration;
+}
+
+/** `indexes` may be those of a later step. */
+export function readMembership(run: RunState, indexes = configurationIndexes(run)): ClusterMembership {
+  const frame = run.frame();
+  const initial = initialConfiguration(run);
+  const ordinary: MemberStatus = {
+    configuration: initial,
+    isOutdated: false,
+    member: null,
+    exit: null,
+    removedAt: null,
+    behind: 0,
+  };
+  if (indexes.length === 0) return { servers: frame.servers.map(() => ordinary), agreed: initial };
+
+  const views = frame.servers.map(({ id }) => run.inspect(id));
+  const observed = observedConfiguration(frame);
+  const isKnown = observed.voters.length > 0;
+  // A recorded run may give only `member` and `joint`. Each of its servers then has the default configuration.
+  const hasOnlyDefaults = views.every(({ configuration: own }) => own.voters.length === 0 || isSame(own, initial));
+  if (isKnown && hasOnlyDefaults && !isSame(observed, initial)) {
+    const describe = (id: number) => ({ ...ordinary, configuration: observed, member: membershipIn(observed, id) });
+    return { servers: frame.servers.map(({ id }) => describe(id)), agreed: observed };
+  }
+
+  const logs = frame.servers.map(({ id }) => storedConfigurations(run, id, indexes));
+  const all = logs.flat().sort(byPosition);
+  // A snapshot holds only what is committed.
+  const isAgreed = (entry: StoredConfiguration) =>
+    logs.some(([first]) => first === entry) ||
+    isQuorum(entry, (id) => logs[id - 1]?.some((own) => byPosition(own, entry) === 0) === true);
+  const agreed = all.findLast(isAgreed) ?? initial;
+  const after = (entry: StoredConfiguration) => all.filter((other) => byPosition(other, entry) > 0);
+  const progress = views[(leaderOf(frame)?.id ?? 0) - 1]?.progress;
+
+  const servers = frame.servers.map((server, i): MemberStatus => {
+    const { id } = server;
+    const configuration = views[i]?.configuration ?? initial;
+    if (isSpare(server)) return { ...ordinary, configuration, isOutdated: true };
+    const names = (entry: Configuration) => isMember(entry, id);
+    const own = logs[i] ?? [];
+    const later = after(own.at(-1) ?? initial);
+    const isOutdated = configuration.voters.length === 0 || (later.includes(agreed) && !isSame(configuration, agreed));
+    const status = { ...ordinary, configuration, isOutdated };
+    if ((names(initial) || all.some(names)) && !names(agreed) && !after(agreed).some(names)) {
+      const log = logs.find((entries) => entries.includes(agreed)) ?? [];
+      const last = log.findLastIndex(names);
+      return {
+        ...status,
+        member: 'outsider',
+        exit: 'removed',
+        removedAt: last < 0 ? null : (log[last + 1]?.index ?? null),
+      };
+    }
+    // It has the entry of its own removal, and no later one takes it back.
+    const lastOwn = own.findLast(names);
+    if (configuration.voters.length > 0 && !names(configuration) && lastOwn && !later.some(names))
+      return { ...status, member: isJoint(lastOwn) ? null : membershipIn(lastOwn, id), exit: 'leaving' };
+
+    const source = [configuration, observed, ...later.toReversed()].find(names);
+    const member = source ? membershipIn(source, id) : 'outsider';
+    const isLeaving = source !== undefined && isKnown && !names(observed) && later.some((entry) => !names(entry));
+    const isCatchingUp = progress?.find((peer) => peer.server === id)?.catchUp?.caughtUp === false;
+    const lag = (leaderOf(frame)?.lastIndex ?? 0) - server.lastIndex;
+    const behind = member === 'learner' && isCatchingUp && server.status !== STATUS.crashed ? Math.max(0, lag) : 0;
+    return { ...status, member, exit: isLeaving ? 'leaving' : null, behind };
+  });
+  return { servers, agreed };
+}
+
+/** The configuration of the latest leader, or without one that of the server with the highest commitIndex. */
+function observedConfiguration({ servers }: Frame): Configuration {
+  const having = (bit: number) => servers.filter(({ member }) => member & bit).map(({ id }) => id);
+  return {
+    voters: having(MEMBER.voter),
+    votersOutgoing: having(MEMBER.outgoingVoter),
+    learners: having(MEMBER.learner),
+  };
+}
+
+function membershipIn(configuration: Configuration, id: number): Membership | null {
+  const isNew = configuration.voters.includes(id);
+  if (configuration.votersOutgoing.includes(id)) return isNew ? 'both' : 'old';
+  if (isNew) return isJoint(configuration) ? 'new' : null;
+  return configuration.learners.includes(id) ? 'learner' : 'outsider';
+}
+
+/** The order in which Raft compares logs (§5.4.1). */
+const byPosition = (a: StoredConfiguration, b: StoredConfiguration): number => a.term - b.term || a.index - b.index;
+
+export const hasSameVoters = (a: Configuration, b: Configuration): boolean =>
+  `${a.voters} ${a.votersOutgoing}` === `${b.voters} ${b.votersOutgoing}`;
+
+const isSame = (a: Configuration, b: Configuration): boolean =>
+  hasSameVoters(a, b) && `${a.learners}` === `${b.learners}`;

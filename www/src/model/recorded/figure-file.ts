@@ -1,0 +1,44 @@
+// What a recorded run needs to stand in for the engine in a figure.
+
+import { encodeLink, GZIP_MAGIC, unpack } from '../../engine/formats/link.js';
+import { readText } from '../../util/decode.js';
+import { hashOf } from '../../util/hash.js';
+
+export const DATA_URL = 'data:application/gzip;base64,';
+
+/** The field `figure` of a recorded run. */
+export interface FigureData {
+  /** The `sourceKey` of what the run was made from. */
+  source: string;
+  /** The run as the engine saves it, without its scenario. Links are made from it. */
+  recording: { step?: number };
+  /** For a figure that compares: the recorded run without the rule. */
+  withoutRule?: object;
+}
+
+/** What decides a run. `text` is a scenario in any form, a recording or a link. */
+export type Origin = {
+  [K in 'text' | 'scenario' | 'variant' | 'rule' | 'servers' | 'seed' | 'preset']?: string | number | undefined;
+};
+
+/** Tells whether a recorded run is outdated. Site generators change indentation and blank lines, so those do not count. */
+export function sourceKey({ text = '', scenario, variant, rule, servers, seed, preset }: Origin): string {
+  const lines = String(text)
+    .split(/[\r\n]/)
+    .flatMap((line) => line.trim() || []);
+  return hashOf(JSON.stringify([lines, scenario, variant, rule, servers, seed, preset]));
+}
+
+/** A text as a compressed `data:` URL. */
+export async function toDataUrl(text: string): Promise<string> {
+  const base64 = (await encodeLink(text)).replace(/^.*?:/, '').replaceAll('-', '+').replaceAll('_', '/');
+  return DATA_URL + base64.padEnd(Math.ceil(base64.length / 4) * 4, '=');
+}
+
+/** The text of a file, which may be gzipped. */
+export async function unzipped(response: Response): Promise<string> {
+  const file = await response.blob();
+  const [first] = new Uint8Array(await file.slice(0, 1).arrayBuffer());
+  // A file that does not inflate is no JSON either, which the reader reports.
+  return first === GZIP_MAGIC ? unpack(file, 'gzip').catch(() => '') : readText(file);
+}

@@ -1,0 +1,156 @@
+// The script that the compiler has written so far.
+//
+// A script cannot say "the leader" or "unless that fails". So the compiler runs the steps that it has so far, and writes down
+// what it finds. The simulation is deterministic, so the finished scenario behaves as these trial runs did.
+
+import { RaftError } from '../../../engine/error.js';
+import { type Action, type Condition, MAX_SERVERS, type Scenario, type ScriptStep } from '../../../engine.js';
+import { inLine, type Server } from '../parser/line.js';
+import { textError } from '../reasons.js';
+import { GAP_MS, INSTANT_MS, MAX_ELECTIONS, ROUND_TRIP_MS, SETTLE_MS, TIMEOUTS_MS } from '../timing.js';
+import { leadership, type Observer, type Trial, Trials } from './trial.js';
+
+export const range = (count: number): number[] => Array.from({ length: Math.min(count, MAX_SERVERS) }, (_, i) => i + 1);
+
+export class Draft {
+  /** The line that is being compiled. */
+  line = 1;
+  /** Every server, with those that are added later. */
+  readonly all: number[];
+  readonly timeouts: [number, number];
+  /** The additional time that a leader may need to repair given logs. */
+  repairMs = 0;
+  readonly #outline: Scenario;
+  readonly #trials = new Trials();
+  readonly #steps: ScriptStep[] = [];
+  /** The line that each step came from. */
+  readonly #lines: number[] = [];
+  #gapMs = GAP_MS;
+  /** The number of steps that a trial run has already covered. */
+  #tried = 0;
+
+  constructor(outline: Scenario) {
+    this.#outline = outline;
+    const { servers, spares = 0, options } = outline.cluster;
+    this.all = range(servers + spares);
+    this.timeouts = options?.electionTimeoutMs ?? TIMEOUTS_MS;
+  }
+
+  get steps(): readonly ScriptStep[] {
+    return this.#steps;
+  }
+
+  get scenario(): Scenario {
+    return { ...this.#outline, script: this.#steps };
+  }
+
+  /** The time before the next action. */
+  get gapMs(): number {
+    return this.#gapMs;
+  }
+
+  /** How long a line waits for something that may never happen. */
+  get patienceMs(): number {
+    return MAX_ELECTIONS * this.timeouts[1];
+  }
+
+  step(action: Action): ScriptStep {
+    return { afterMs: this.#gapMs, do: action };
+  }
+
+  add(...steps: ScriptStep[]): void {
+    this.#steps.push(...steps);
+    this.#lines.push(...steps.map(() => this.line));
+    if (steps.some(({ when, afterMs = 0 }) => when || afterMs > GAP_MS)) this.#gapMs = GAP_MS;
+  }
+
+  /** Adds actions that happen at the same time, and the time that their effects take. */
+  act(actions: Action[], settleMs = 0): void {
+    this.add(...actions.map((action, at) => (at === 0 ? this.step(action) : { do: action })));
+    if (settleMs > 0) this.add({ afterMs: settleMs + this.repairMs });
+  }
+
+  /** Adds steps that end at an exact point. Until a line lets time pass, the following actions happen at that point. */
+  stop(...steps: ScriptStep[]): void {
+    this.add(...steps);
+    this.#gapMs = INSTANT_MS;
+  }
+
+  async addIfPossible(steps: ScriptStep[]): Promise<boolean> {
+    const isPossible = (await this.attempt(steps, () => true)) ?? false;
+    if (isPossible) this.add(...steps);
+    return isPossible;
+  }
+
+  /** Looks at the run after its first `count` steps. A failure among them is an error of its line. */
+  async look<Seen>(look: Observer<Seen>, count = this.#steps.length): Promise<Seen> {
+    const trial = await this.#run(this.#steps.slice(0, count), look);
+    if ('seen' in trial) return trial.seen;
+    throw inLine(this.line, trial.problem);
+  }
+
+  /** Looks at the run after the steps so far and `more`, without adding them. The result is undefined if one of `more` fails. */
+  async attempt<Seen>(more: ScriptStep[], look: Observer<Seen>): Promise<Seen | undefined> {
+    const trial = await this.#run([...this.#steps, ...more], look);
+    return 'seen' in trial ? trial.seen : undefined;
+  }
+
+  /** Waits for a leader of a later term, if one is elected. */
+  awaitElection(term: number): Promise<boolean> {
+    const later = range(MAX_SERVERS).map((more): Condition => ({ type: 'leader', term: term + more }));
+    const when: Condition = term === 0 ? { type: 'leader' } : { type: 'any', conditions: later };
+    return this.addIfPossible([{ when, withinMs: this.patienceMs }, this.afterElection()]);
+  }
+
+  /** The time in which every follower catches up with a new leader. */
+  afterElection(): { afterMs: number } {
+    return { afterMs: ROUND_TRIP_MS + SETTLE_MS + this.repairMs };
+  }
+
+  /** The leader at this point. Without one, waits for an election if one can succeed. */
+  async leader(): Promise<number | undefined> {
+    const { leader, term } = await this.look(leadership);
+    return leader ?? ((await this.awaitElection(term)) ? (await this.look(leadership)).leader : undefined);
+  }
+
+  async id(server: Server): Promise<number> {
+    const id = server === 'leader' ? await this.leader() : server;
+    if (id === undefined) throw this.error(textError('nobodyWins', {}), 'leader');
+    if (this.all.includes(id)) return id;
+    throw this.error(textError('notInCluster', { server: id, count: this.all.length }), `S${id}`);
+  }
+
+  async ids(servers: Server[]): Promise<number[]> {
+    const ids = [];
+    for (const server of servers) ids.push(await this.id(server));
+    return ids;
+  }
+
+  /** Groups in which no server may occur twice. */
+  async groups(written: Server[][]): Promise<number[][]> {
+    const groups: number[][] = [];
+    for (const group of written) groups.push(await this.ids(group));
+    const twice = groups.flat().find((id, at, named) => named.indexOf(id) !== at);
+    if (twice) throw this.error(textError('namedTwice', { server: twice }), `S${twice}`);
+    return groups;
+  }
+
+  /** The same error, in the current line. */
+  error(error: RaftError, word?: string): RaftError {
+    return inLine(this.line, error, word);
+  }
+
+  async #run<Seen>(script: ScriptStep[], look: Observer<Seen>): Promise<Trial<Seen>> {
+    const trial = await this.#trials.run({ ...this.#outline, script }, look);
+    if ('passedLimitAt' in trial) {
+      // Steps that fitted in an earlier trial are not at fault.
+      const line = this.#lines[Math.max(trial.passedLimitAt, this.#tried)] ?? this.line;
+      const cause = textError('textRunTooLong', {});
+      const { message, details } = inLine(line, cause);
+      throw new RaftError(cause.code, message, details, cause);
+    }
+    this.#tried = Math.max(this.#tried, Math.min(script.length, this.#steps.length));
+    if ('step' in trial && trial.step < this.#lines.length) throw inLine(this.#lines[trial.step] ?? 1, trial.problem);
+    return trial;
+  }
+}

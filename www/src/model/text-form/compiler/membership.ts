@@ -1,0 +1,152 @@
+// Compiles the lines that change the membership.
+
+import { withReason } from '../../../engine/failure.js';
+import { MEMBER } from '../../../engine/frame.js';
+import type { Action, Cluster, ScriptStep } from '../../../engine.js';
+import { textError } from '../reasons.js';
+import type { MembershipChange } from '../script.js';
+import { CATCH_UP_MS } from '../timing.js';
+import { type Draft, range } from './draft.js';
+
+interface Members {
+  voters: number[];
+  learners: number[];
+}
+
+/** What a line asks of the leader. */
+interface Plan {
+  /** The members afterwards. */
+  goal: Members;
+  /** Servers that first catch up as learners, one after the other. */
+  joining: number[];
+  change: { addLearner: number } | { addVoter: number } | { demote: number } | { remove: number } | Members;
+  /** The error if the leader refuses. */
+  refusal(): Error;
+}
+
+export class Membership {
+  readonly #draft: Draft;
+  /** The result of the lines so far. It is unknown once a change has stopped in the middle, since that may be lost. */
+  #members: Members | undefined;
+
+  constructor(draft: Draft) {
+    this.#draft = draft;
+    this.#members = { voters: range(draft.scenario.cluster.servers), learners: [] };
+  }
+
+  /** The voters, and those of C_old if the configuration is joint. */
+  async voterSets(): Promise<number[][]> {
+    if (this.#members) return [this.#members.voters];
+    const sets = await this.#draft.look((cluster) =>
+      [MEMBER.voter, MEMBER.outgoingVoter].map((bit) => membersWith(cluster, bit)),
+    );
+    return sets.filter((voters) => voters.length > 0);
+  }
+
+  /** Resolves to the leader that was asked. With `nowait`, the run stops when that has appended the last change. */
+  async change(line: MembershipChange): Promise<number> {
+    const draft = this.#draft;
+    const { goal, joining, change, refusal } = await this.#plan(line);
+    const server = await draft.id('leader');
+    const changes = [...joining.map((addLearner) => ({ addLearner })), change];
+    const steps = changes.map((one, at): ScriptStep => {
+      const action = { type: 'changeMembership', server, ...one } as Action;
+      return at === 0 ? draft.step(action) : { afterMs: CATCH_UP_MS + draft.repairMs, do: action };
+    });
+    if (line.waits === false) {
+      if (!(await draft.attempt(steps, (cluster) => hasMembers(cluster, server, goal)))) throw refusal();
+      draft.stop(...steps);
+      this.#members = undefined;
+      return server;
+    }
+    // The voters alone do not show that a learner was added or removed.
+    const hasLearners = goal.learners.length > 0 || Boolean((await this.#current()).learners.length);
+    const when = {
+      type: 'config',
+      server,
+      voters: goal.voters,
+      ...(hasLearners && { learners: goal.learners }),
+    } as const;
+    if (!(await draft.addIfPossible([...steps, { when, withinMs: CATCH_UP_MS }, { afterMs: CATCH_UP_MS }])))
+      throw refusal();
+    this.#members &&= goal;
+    return server;
+  }
+
+  async #plan(line: MembershipChange): Promise<Plan> {
+    const draft = this.#draft;
+    const [named = []] = await draft.groups([line.type === 'change' ? line.servers : [line.server]]);
+    const [id = 0] = named;
+    const { voters, learners } = await this.#current();
+    const isVoter = voters.includes(id);
+    const isLearner = learners.includes(id);
+    const others = (ids: number[]) => ids.filter((one) => !named.includes(one));
+    const plus = (ids: number[]) => draft.all.filter((one) => named.includes(one) || ids.includes(one));
+    const joining = named.filter((one) => !voters.includes(one) && !learners.includes(one));
+    const asVoter = { voters: plus(voters), learners: others(learners) };
+    const asLearner = { voters: others(voters), learners: plus(learners) };
+    const error = (
+      reason:
+        | 'alreadyMember'
+        | 'notMember'
+        | 'notLearner'
+        | 'notVoter'
+        | 'cannotAdd'
+        | 'cannotAddLearner'
+        | 'cannotChange'
+        | 'cannotRemove',
+    ) => draft.error(textError(reason, { server: id }), `S${id}`);
+    const cannotChange = () => draft.error(textError('cannotChange', {}));
+
+    switch (line.type) {
+      case 'add':
+        if (isVoter) throw error('alreadyMember');
+        return {
+          goal: asVoter,
+          joining,
+          change: { addVoter: id },
+          refusal: () => (isLearner ? withReason('cannotAdd', error('cannotChange')) : error('cannotAdd')),
+        };
+      case 'addLearner':
+        if (isVoter || isLearner) throw error('alreadyMember');
+        return {
+          goal: asLearner,
+          joining: [],
+          change: { addLearner: id },
+          refusal: () => withReason('cannotAdd', error('cannotAddLearner')),
+        };
+      case 'promote':
+        if (!isLearner) throw error('notLearner');
+        return { goal: asVoter, joining: [], change: { addVoter: id }, refusal: cannotChange };
+      case 'demote':
+        if (!isVoter) throw error('notVoter');
+        return { goal: asLearner, joining: [], change: { demote: id }, refusal: cannotChange };
+      case 'remove': {
+        if (!isVoter && !isLearner) throw error('notMember');
+        const goal = { voters: others(voters), learners: others(learners) };
+        return { goal, joining: [], change: { remove: id }, refusal: () => error('cannotRemove') };
+      }
+      case 'change': {
+        const goal = { voters: plus([]), learners: others(learners) };
+        if (isSame(goal.voters, voters)) throw draft.error(textError('sameVoters', {}));
+        return { goal, joining, change: goal, refusal: cannotChange };
+      }
+    }
+  }
+
+  async #current(): Promise<Members> {
+    if (this.#members) return this.#members;
+    const leader = await this.#draft.id('leader');
+    return this.#draft.look((cluster) => cluster.inspect(leader).configuration);
+  }
+}
+
+const membersWith = (cluster: Cluster, bit: number): number[] =>
+  cluster.frame().servers.flatMap(({ id, member }) => (member & bit ? id : []));
+
+function hasMembers(cluster: Cluster, server: number, goal: Members): boolean {
+  const { voters, learners } = cluster.inspect(server).configuration;
+  return isSame(voters, goal.voters) && isSame(learners, goal.learners);
+}
+
+const isSame = (a: number[], b: number[]): boolean => a.length === b.length && a.every((id) => b.includes(id));

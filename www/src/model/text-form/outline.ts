@@ -1,0 +1,78 @@
+// The cluster that a text describes.
+
+import { type ClusterConfig, MAX_SERVERS, type RuleName, type Scenario } from '../../engine.js';
+import { DEFAULT_VERSION } from './compiler/versions.js';
+import type { Server } from './parser/line.js';
+import type { Command, Script, Statement } from './script.js';
+import { CLIENT_TIMEOUT_MS, HEARTBEAT_MS, LATENCY_MS, LONG_TIMEOUTS_MS, TIMEOUTS_MS } from './timing.js';
+
+const DEFAULT_SERVERS = 5;
+
+export const isAction = (type: Statement['type']): boolean => !['caption', 'highlight', 'log'].includes(type);
+
+/** Whether the line ends with `nowait`, and the next follows at once. After a client's request, the usual gap stays. */
+export const stopsInTheMiddle = (statement: Statement): boolean =>
+  'waits' in statement && statement.waits === false && !('key' in statement);
+
+/** The rules that are set before the first action. */
+export function initialRules({ statements }: Script): Extract<Statement, { type: 'rule' }>[] {
+  const firstAction = statements.findIndex(({ type }) => type !== 'rule' && isAction(type));
+  return statements.slice(0, firstAction < 0 ? undefined : firstAction).filter((one) => one.type === 'rule');
+}
+
+const addedBy = (one: Command): Server[] =>
+  one.type === 'change' ? one.servers : one.type === 'add' || one.type === 'addLearner' ? [one.server] : [];
+
+/** The last line that chooses a leader or a candidate, unless the text also waits for an election. It makes the timeouts long. */
+export function leaderChoice(statements: readonly Statement[]): Statement | undefined {
+  if (statements.some(({ type }) => type === 'waitForLeader')) return undefined;
+  return statements.findLast(({ type }) => type === 'elect' || type === 'timeout' || type === 'splitVote');
+}
+
+/** The scenario without its script. */
+export function outline(script: Script): Scenario {
+  const { settings, statements } = script;
+  const logged = statements.flatMap((one) => (one.type === 'log' ? one.logs.map(({ server }) => server) : []));
+  const { servers = logged.length > 0 ? Math.min(Math.max(1, ...logged), MAX_SERVERS) : DEFAULT_SERVERS } = settings;
+  const { seed = 1, compare, title } = settings;
+  const has = (type: Statement['type']) => statements.some((one) => one.type === type);
+  const timeouts = settings.timeouts ?? (leaderChoice(statements) ? LONG_TIMEOUTS_MS : TIMEOUTS_MS);
+
+  let total = servers;
+  // Buttons can be pressed in any order.
+  const ofButtons = script.buttons?.flatMap(({ commands }) => commands).flatMap(addedBy) ?? [];
+  for (const added of [...statements.map(addedBy), ofButtons])
+    while (added.includes(total + 1) && total < MAX_SERVERS) total++;
+
+  const initial = initialRules(script);
+  const rule = typeof compare === 'string' ? compare : initial[0]?.rule;
+  const rules: Partial<Record<RuleName, boolean>> = { preVote: false, checkQuorum: false };
+  if (rule) rules[rule] = true;
+  for (const one of initial) rules[one.rule] = one.on;
+  // PreVote protects a leader only if its followers refuse to vote.
+  rules.voteStickiness ??= rules.preVote === true || (rule === 'preVote' && compare !== undefined);
+  if (rule && settings.rule !== undefined) rules[rule] = settings.rule === 'on';
+
+  const cluster: ClusterConfig = {
+    servers,
+    spares: total - servers,
+    seed,
+    rules,
+    options: {
+      electionTimeoutMs: timeouts,
+      heartbeatMs: Math.min(HEARTBEAT_MS, Math.floor(timeouts[0] / 3)),
+      // The history of given logs stops each follower at its own index.
+      ...(has('log') && { maxAppendEntries: 1 }),
+    },
+    network: { latencyMs: [LATENCY_MS, LATENCY_MS] },
+    clients: { timeoutMs: CLIENT_TIMEOUT_MS },
+  };
+  return {
+    version: settings.version ?? DEFAULT_VERSION,
+    id: 'inline',
+    title: title === undefined ? { en: `${servers} servers`, zh: `${servers} 个节点` } : { en: title },
+    ...(rule && { rule }),
+    cluster,
+    script: [],
+  };
+}

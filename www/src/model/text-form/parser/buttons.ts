@@ -1,0 +1,97 @@
+// Reads and checks the lines `button "Label": line; line`.
+
+import { failureOf, RaftError } from '../../../engine/error.js';
+import { textError } from '../reasons.js';
+import type { Button, ButtonCommand, Command, Script, Settings } from '../script.js';
+import { isButtonLine, splitButton } from './button-line.js';
+import { inLine, Line, MAX_WAIT_MS, reworded, type Server } from './line.js';
+
+export const BUTTON_EXAMPLE = 'button "Add S4": add S4';
+const MAX_BUTTONS = 8;
+
+/** The other commands need trial runs, which a press has no time for. */
+export const BUTTON_COMMANDS = [
+  ...['add', 'remove', 'promote', 'demote', 'change', 'crash', 'restart', 'pause', 'resume', 'timeout', 'transfer'],
+  ...['cut', 'heal', 'partition', 'isolate', 'snapshot', 'write', 'read', 'wait'],
+];
+const TYPES = [...BUTTON_COMMANDS, 'addLearner', 'healLink', 'healServer', 'waitForLeader'];
+
+type ReadLine = (line: number, written: string) => Command | Settings;
+
+/** `lines` have their numbers. */
+export function readButtons(lines: readonly [number, string][], read: ReadLine): Button[] {
+  const [extra] = lines[MAX_BUTTONS] ?? [];
+  if (extra) throw inLine(extra, textError('tooManyButtons', { max: MAX_BUTTONS }), 'button');
+  const buttons = lines.map(([line, written]) => {
+    const parts = splitButton(written);
+    if (!parts) throw inLine(line, textError('buttonWithoutLabel', { example: BUTTON_EXAMPLE }), 'button');
+    if (parts.lines.length === 0) throw inLine(line, textError('incompleteLine', { example: BUTTON_EXAMPLE }));
+    return { line, ...parts };
+  });
+  // A button may use a name that a later one adds.
+  for (const { line, lines: own } of buttons)
+    for (const written of own.filter((one) => /^(add|change)\b/i.test(one))) read(line, written);
+  return buttons.map(({ line, label, lines: own }) => {
+    const commands = own.map((written) => readCommandOfButton(line, written, read));
+    if (commands.reduce((ms, one) => ms + (one.type === 'wait' ? one.ms : 0), 0) > MAX_WAIT_MS)
+      throw inLine(line, textError('buttonWaitsTooLong', { max: `${MAX_WAIT_MS / 1000}s` }), 'wait');
+    return { line, label, commands };
+  });
+}
+
+function readCommandOfButton(line: number, written: string, read: ReadLine): ButtonCommand {
+  const word = new Line(line, written).written ?? written;
+  const isWait = word.toLowerCase() === 'wait';
+  const refusal = () => {
+    const error = inLine(line, textError('notInButton', { word, known: BUTTON_COMMANDS.join(', ') }), word);
+    return isWait ? reworded(failureOf(error), inLine(line, textError('waitInButton', {}), word)) : error;
+  };
+  let command: Command | Settings;
+  try {
+    command = read(line, written);
+  } catch (error) {
+    if (isWait && failureOf(error).reason !== 'notATime') throw refusal();
+    // Of a command that cannot be here, the other mistakes do not matter.
+    const isOwnMistake =
+      error instanceof RaftError && error.reason === 'noSuchCommand' && !error.args?.template && !isButtonLine(written);
+    throw isOwnMistake || BUTTON_COMMANDS.includes(word.toLowerCase()) ? error : refusal();
+  }
+  if (!('type' in command) || !TYPES.includes(command.type) || 'isLabel' in command) throw refusal();
+  return command as ButtonCommand;
+}
+
+/** Throws if a button names a server that a cluster of `count` does not have, or groups that cannot be formed. */
+export function checkButtons(buttons: readonly Button[], count: number): void {
+  for (const { line, commands } of buttons)
+    for (const command of commands) {
+      const servers = serversOf(command).filter((server) => server !== 'leader');
+      const unknown = servers.find((id) => id < 1 || id > count);
+      if (unknown !== undefined)
+        throw inLine(line, textError('notInCluster', { server: unknown, count }), `S${unknown}`);
+      const twice = servers.find((id, at) => servers.indexOf(id) !== at);
+      if (twice) throw inLine(line, textError('namedTwice', { server: twice }), `S${twice}`);
+      const isOneGroup = command.type === 'isolate' || (command.type === 'partition' && command.groups.length === 1);
+      if (isOneGroup && servers.length === count) throw inLine(line, textError('oneGroup', {}));
+    }
+}
+
+function serversOf(command: ButtonCommand): Server[] {
+  if ('groups' in command) return command.groups.flat();
+  if ('servers' in command) return command.servers;
+  if ('a' in command) return [command.a, command.b];
+  return 'server' in command && command.server !== undefined ? [command.server] : [];
+}
+
+/** Throws if a text whose run comes from elsewhere has a button. */
+export function refuseButtons({ buttons: [first] = [] }: Script): void {
+  if (first) throw inLine(first.line, textError('buttonWithScenario', {}), 'button');
+}
+
+/** The text for a run that has no figure around it. Its lines keep their numbers. */
+export function withoutButtons(text: string): { text: string; warnings: string[] } {
+  const lines = text.split(/\r\n?|\n/);
+  const first = lines.findIndex(isButtonLine);
+  if (first < 0) return { text, warnings: [] };
+  const warning = `line ${first + 1}: buttons are ignored here; they need the text in a raft block or in the attribute "source"`;
+  return { text: lines.map((line) => (isButtonLine(line) ? '' : line)).join('\n'), warnings: [warning] };
+}

@@ -1,0 +1,279 @@
+import { RULE_NAMES } from '../../../engine/catalog/names.js';
+import { type Arguments, type Failure, RaftError } from '../../../engine/error.js';
+import { withReason } from '../../../engine/failure.js';
+import { closestName } from '../../../engine/spelling.js';
+import type { RuleName } from '../../../engine.js';
+import { rangesIn } from '../advice/ranges.js';
+import { type TEXT_FORM, textError } from '../reasons.js';
+
+/** A server's id, or whichever server is leader when the line runs. */
+export type Server = number | 'leader';
+
+export const MAX_WAIT_MS = 60_000;
+/** A text in quotes. Every line finds its quoted names with this. */
+export const QUOTE = /["“”][^"“”]*["“”]|['‘’][^'‘’]*['‘’]|「[^」]*」/g;
+/** A quoted text, a sign, a comment, or a word. Commas and brackets only separate words. */
+const TOKEN = new RegExp(String.raw`${QUOTE.source}|[=|]|(?<!\S)(?:#|//).*|[^\s=|,、;。{}[\]()]+`, 'gs');
+export const COMMENT = /^(#|\/\/)/;
+/** Markdown in an HTML script element is not unescaped, and a Chinese keyboard types 》 for >. */
+export const CAPTION = /^(?:[>＞》]|&gt;)\s*(.*)$/s;
+export const TITLE = /^title(?:\s*[:：=]\s*|\s+)(.+)$/is;
+const ARROW = /\s*(<-+>|↔)\s*|\s*(?:-*>|→)\s*/g;
+const QUOTED = /^(?:["“”].*["“”]|['‘’].*['‘’]|「.*」)$/s;
+export const RULES = new Map(RULE_NAMES.map((name) => [name.replace(/[A-Z]/g, '-$&').toLowerCase(), name]));
+
+/** An error in a line of the text, counted from 1. `word` is the word at fault. */
+export function inLine(line: number, failure: Failure, word?: string): RaftError {
+  const details = { line, word, suggestion: failure.args?.suggestion };
+  return new RaftError('invalidScenario', `line ${line}: ${failure.message}`, details, failure);
+}
+
+/** An error with the more exact message of `advice`. It keeps the reason and the arguments that programs read. */
+export function reworded({ reason = '', args: earlier }: Partial<Failure>, advice: RaftError): RaftError {
+  const args = { ...earlier, ...advice.args };
+  const details = { ...Object(advice.details), suggestion: args.suggestion };
+  return withReason(reason, new RaftError(advice.code, advice.message, details, { reason: advice.reason, args }));
+}
+
+/** The name nearest to a word. Two swapped letters count as a near miss even in a short word. */
+export function nearest(word: string, names: readonly string[]): string | undefined {
+  const letters = (text: string) => [...text].sort().join('');
+  const isLike = (name: string) => letters(name) === letters(word) || (word.length > 2 && name.startsWith(word));
+  return closestName(word, names) ?? names.find(isLike);
+}
+
+/** Whether a line can give this name only in quotes. */
+const needsQuotes = (name: string): boolean => /^leader$| /i.test(name);
+
+/** A name as a line must give it. */
+export const quotedIfNeeded = (name: string): string => (needsQuotes(name) ? `"${name}"` : name);
+
+/** Editors may store an accent as a character of its own, and a space as a no-break or full-width one. */
+export const normalName = (word: string): string => word.normalize().replace(/\s/g, ' ');
+
+/** The words of one line, read from left to right. */
+export class Line {
+  readonly number: number;
+  /** A valid line of the same command, for error messages. */
+  example = '';
+  /** The text after the first word, with its comment. */
+  readonly tail: string;
+  /** The names of the servers; empty if they have none. `add` appends to it. */
+  readonly names: string[];
+  /** The line as it was typed. */
+  readonly text: string;
+  /** The comment at its end, with its sign; empty if it has none. */
+  readonly comment: string;
+  /** The texts that it has in quotes, without them. */
+  readonly quoted: string[];
+  /** Its words and its comment, each with its position in `text`. */
+  readonly tokens: { word: string; from: number }[];
+  readonly #all: string[];
+  #words: string[];
+
+  constructor(number: number, text: string, names: string[] = []) {
+    this.number = number;
+    this.names = names;
+    this.text = text;
+    // Only full-width ASCII is folded, so that other characters of a value stay as they are. Positions stay too.
+    const plain = text.replace(/[！-～]/g, (wide) => wide.normalize('NFKC')).replace(/^([\w-]+\s*)[:=]/, '$1 ');
+    this.tail = plain.replace(/^\S+\s*/, '');
+    this.tokens = [...plain.matchAll(TOKEN)].map(({ 0: word, index: from }) => ({
+      word: QUOTED.test(word) ? word.charAt(0) + text.slice(from + 1, from + word.length - 1) + word.slice(-1) : word,
+      from,
+    }));
+    const tokens = this.tokens.map(({ word }) => word);
+    this.comment = tokens.find((word) => COMMENT.test(word)) ?? '';
+    this.#all = tokens.filter((word) => !COMMENT.test(word));
+    this.#words = [...this.#all];
+    this.quoted = this.#all.filter((word) => QUOTED.test(word)).map((word) => word.slice(1, -1));
+  }
+
+  /** Whether it has this word anywhere, even one that has been read. */
+  has(word: string): boolean {
+    return this.#all.some((one) => one.toLowerCase() === word);
+  }
+
+  /** The words that are left, in lower case. */
+  get remaining(): string[] {
+    return this.#words.map((word) => word.toLowerCase());
+  }
+
+  /** Takes all words that are left. */
+  skip(): void {
+    this.#words = [];
+  }
+
+  /** Splits the remaining words further, at signs that other lines allow in a value. */
+  split(separate: (word: string) => string): void {
+    this.#words = this.#words
+      // A quote after such a sign did not begin a token.
+      .join(' ')
+      .split(new RegExp(`(${QUOTE.source})`))
+      .flatMap((part) => (QUOTED.test(part) ? part : part.split(' ').flatMap((word) => separate(word).split(' '))))
+      .filter(Boolean);
+  }
+
+  /** Replaces the remaining words. */
+  replace(words: string[]): void {
+    this.#words = words;
+  }
+
+  /** Makes each arrow a word of its own: `->` or `<->`. */
+  splitArrows(): void {
+    this.split((word) => word.replace(ARROW, (_, both) => (both ? ' <-> ' : ' -> ')));
+  }
+
+  /** The next word in lower case, or an empty string at the end. */
+  get next(): string {
+    return this.#words[0]?.toLowerCase() ?? '';
+  }
+
+  /** The next word as written. */
+  get written(): string | undefined {
+    return this.#words[0];
+  }
+
+  /** Takes the next word if it is one of these. */
+  accept(...words: string[]): boolean {
+    return words.includes(this.next) && this.#words.shift() !== undefined;
+  }
+
+  /** Takes the last word if it is this one. */
+  acceptLast(word: string): boolean {
+    return this.remaining.at(-1) === word && this.#words.pop() !== undefined;
+  }
+
+  /** Takes the next word as written, without its quotes. */
+  word(): string {
+    const word = this.#words[0];
+    if (word === undefined || word === '=' || word === '|') throw this.unexpected();
+    this.#words.shift();
+    return QUOTED.test(word) ? word.slice(1, -1) : word;
+  }
+
+  integer(min: number, max: number): number {
+    const word = this.word();
+    if (/^\d+$/.test(word) && Number(word) >= min && Number(word) <= max) return Number(word);
+    throw this.error('notAnInteger', { word, min, max });
+  }
+
+  /** A duration in milliseconds. The unit is required, because `wait 2` could mean either. */
+  duration(): number {
+    let word = this.word();
+    if (/^[\d.]+$/.test(word) && /^(m?s|sec|milli)/.test(this.next)) word += this.word();
+    const [, amount, millis] = /^(\d*\.?\d+)(?:(ms|milliseconds?)|s|secs?|seconds?)$/i.exec(word) ?? [];
+    const ms = Math.round(Number(amount) * (millis ? 1 : 1000));
+    if (ms <= MAX_WAIT_MS) return ms;
+    const suggestion = /^\d{1,4}$/.test(word) ? `${word}${Number(word) < 10 ? 's' : 'ms'}` : undefined;
+    throw this.error('notATime', { word, max: `${MAX_WAIT_MS / 1000}s`, suggestion });
+  }
+
+  server(): Server {
+    this.accept('the');
+    const unquoted = this.names.find((name) => this.#startsWithUnquoted(name));
+    if (unquoted) throw withReason('notAName', this.error('nameNeedsQuotes', { word: unquoted }));
+    this.accept('server', 'node');
+    if (this.accept('leader')) return 'leader';
+    const word = this.word();
+    const id = this.idOf(word);
+    if (id !== undefined) return id;
+    if (this.names.length > 0) {
+      const range = rangesIn(this.names).find(({ meant }) =>
+        meant.some((one) => one.toLowerCase() === word.toLowerCase()),
+      );
+      if (range)
+        throw withReason(
+          'notAName',
+          this.error('nameInRange', { word, range: range.written, meant: range.meant.join(' ') }),
+        );
+      const suggestion = nearest(word, [...this.names, 'leader']);
+      throw this.error('notAName', { word, known: this.names.join(', '), suggestion });
+    }
+    const digits = /\d{1,2}/.exec(word);
+    const suggestion = digits ? `S${digits[0]}` : nearest(word.toLowerCase(), ['leader']);
+    throw this.error(suggestion ? 'notAServer' : 'undeclaredName', { word, suggestion });
+  }
+
+  /** `leader` in lower case is always the current leader. */
+  #startsWithUnquoted(name: string): boolean {
+    if (!needsQuotes(name) || name === 'leader') return false;
+    return name.includes(' ')
+      ? `${this.remaining.join(' ')} `.startsWith(`${name.toLowerCase()} `)
+      : this.written === name;
+  }
+
+  #isQuotedName(word: string): boolean {
+    const name = normalName(word.slice(1, -1)).toLowerCase();
+    return QUOTED.test(word) && this.names.some((one) => one.toLowerCase() === name);
+  }
+
+  /** Whether the next word is in quotes. */
+  get isAtQuote(): boolean {
+    return QUOTED.test(this.next);
+  }
+
+  /** The server that a word names. Beside names such as `n0`, a number would be ambiguous. Beside names in quotes, ids always work. */
+  idOf(word: string): number | undefined {
+    const at = this.names.findIndex((name) => name.toLowerCase() === normalName(word).toLowerCase());
+    if (at >= 0) return at + 1;
+    if (this.names.some(needsQuotes) && /^s\d{1,3}$/i.test(word)) return Number(word.slice(1));
+    if (this.names.some((name) => /\d/.test(name)) || !/^s?\d{1,3}$/i.test(word)) return undefined;
+    return Number(word.replace(/^s/i, ''));
+  }
+
+  /** Whether a server comes next. */
+  get isAtServer(): boolean {
+    return (
+      ['leader', 'server', 'node'].includes(this.next) ||
+      this.idOf(this.next) !== undefined ||
+      this.#isQuotedName(this.next)
+    );
+  }
+
+  /** One or more servers, up to a `|` or the end. */
+  servers(): Server[] {
+    const servers = [this.server()];
+    while (this.next && this.next !== '|') {
+      this.accept('and');
+      servers.push(this.server());
+    }
+    return servers;
+  }
+
+  /** Groups of servers, separated by `|`. */
+  groups(): Server[][] {
+    const groups = [this.servers()];
+    while (this.accept('|')) groups.push(this.servers());
+    return groups;
+  }
+
+  rule(): RuleName {
+    const word = this.word();
+    const letters = word
+      .toLowerCase()
+      .replace(/[-_‐‑–]/g, '')
+      .replace('ized', 'ised');
+    const rule = RULE_NAMES.find((name) => name.toLowerCase() === letters);
+    if (rule) return rule;
+    const known = [...RULES.keys()];
+    const suggestion = nearest(word.toLowerCase(), known);
+    if (suggestion) throw this.error('notARule', { word, suggestion });
+    throw withReason('notARule', this.error('notAmongRules', { word, known: known.sort().join(', ') }));
+  }
+
+  /** The error for the next word, or for a missing one. */
+  unexpected(expected: readonly string[] = []): RaftError {
+    const word = this.#words[0];
+    if (word === undefined) return this.error('incompleteLine', { example: this.example });
+    return this.error('unexpectedWord', { word, example: this.example, suggestion: nearest(this.next, expected) });
+  }
+
+  error<Reason extends keyof typeof TEXT_FORM>(
+    reason: Reason,
+    args: Arguments<(typeof TEXT_FORM)[Reason][1]>,
+    word?: string,
+  ): RaftError {
+    return inLine(this.number, textError(reason, args), word ?? (args as { word?: string }).word);
+  }
+}

@@ -1,0 +1,182 @@
+// Reads the text form (docs/text-form.md) into settings and statements.
+
+import { failureOf, RaftError } from '../../../engine/error.js';
+import { allowWordsIn, checkAllow } from '../../figure/allow.js';
+import { ignoredGroups } from '../advice/grouping.js';
+import { keywordsAsNames, withSeparatorAdvice, wrappedButtons } from '../advice/joined-commands.js';
+import { lineEndWarnings, withLineEndAdvice } from '../advice/line-ends.js';
+import { namesByCommas, withNameAdvice } from '../advice/name-advice.js';
+import {
+  joinedTerms,
+  optionWarnings,
+  rangeWarnings,
+  shortWaits,
+  warningsOf,
+  wrappedCaptions,
+} from '../advice/warnings.js';
+import { optionsIn } from '../options.js';
+import { textError } from '../reasons.js';
+import type { Command, Script, Settings } from '../script.js';
+import { isButtonLine } from './button-line.js';
+import { readButtons, refuseButtons } from './buttons.js';
+import { readCommand } from './commands.js';
+import { CAPTION, inLine, Line, reworded, TITLE } from './line.js';
+import { optionLines } from './option-lines.js';
+
+export const MAX_CHARACTERS = 20_000;
+export const MAX_LINES = 200;
+/** At up to three bytes each, this is within the engine's limit for a text. */
+const MAX_LINE_LENGTH = 2_000;
+/** What a Markdown processor makes of blank lines, indentation, captions, comments, arrows and quotes. */
+const MARKUP =
+  /<\/?(?:p|blockquote|pre|code|br|hr|em|strong|h[1-6]|[uo]l|li|a|span|div|table)(?:\s[^<>]*)?\/?>|&(?:[gl]t|amp|quot|[lr][sd]quo|nbsp|#x?[\da-f]+);/i;
+
+type Doubts = Required<Pick<Script, 'warnings' | 'ignoredGroups'>>;
+
+export function checkLength(text: string): void {
+  if (text.length > MAX_CHARACTERS) throw textError('textFormTooLong', { max: MAX_CHARACTERS, got: text.length });
+}
+
+export function parse(text: string): Script {
+  checkLength(text);
+  try {
+    return readScript(text);
+  } catch (error) {
+    throw withLineEndAdvice(error, text);
+  }
+}
+
+function readScript(text: string): Script {
+  const all = linesOf(text);
+  const lines = all.filter(([, written]) => !isButtonLine(written));
+  const buttons = all.filter(([, written]) => isButtonLine(written));
+  const { names = [] } = declaredIn(text);
+  const script: Script = { settings: {}, statements: [] };
+  const doubts: Doubts = { warnings: lineEndWarnings(text), ignoredGroups: [] };
+  for (const [line, written] of lines) {
+    const read = readLine(line, written, names, doubts);
+    if ('type' in read) script.statements.push({ ...read, line });
+    else {
+      const repeated = Object.keys(read).find((name) => name in script.settings);
+      if (repeated) throw inLine(line, textError('setTwice', { word: repeated }), repeated);
+      Object.assign(script.settings, read);
+    }
+  }
+  // They are read last, so that the servers that the script adds keep their ids.
+  if (buttons.length > 0)
+    script.buttons = readButtons(buttons, (line, written) => readLine(line, written, names, doubts, true));
+  checkAllowLines(text, script.buttons?.[0]?.line);
+  doubts.warnings.push(
+    ...optionWarnings(lines),
+    ...wrappedCaptions(script.statements),
+    ...wrappedButtons(text, script),
+    ...shortWaits(script),
+  );
+  const joined = joinedTerms(script.statements);
+  if (joined)
+    doubts.warnings.push(
+      `line ${joined.line}: "${joined.word}" is read as one term; terms need spaces between them, as in "${joined.meant}"`,
+    );
+  // A link also starts with `#`.
+  if (all.length === 0 && /[^\s\u200b]/.test(text) && !/^\s*#v\d+:/.test(text))
+    doubts.warnings.push('line 1: every line is a comment; remove the # or // before a line that should run');
+  if (names.length > 0) script.settings.names = names;
+  if (doubts.warnings.length > 0) script.warnings = doubts.warnings;
+  if (doubts.ignoredGroups.length > 0) script.ignoredGroups = doubts.ignoredGroups;
+  const [first] = script.statements;
+  if (first && script.settings.scenario !== undefined) throw inLine(first.line, textError('builtInExtended', {}));
+  if (script.settings.scenario !== undefined) refuseButtons(script);
+  return script;
+}
+
+/** Without an `allow` line, a mistake is reported at the first button, which implies one. */
+function checkAllowLines(text: string, button?: number): void {
+  const lines = optionLines(text, 'allow');
+  const first = lines[0]?.line ?? button;
+  if (first === undefined) return;
+  const options = optionsIn(text);
+  try {
+    checkAllow((name) => options[name]);
+  } catch (error) {
+    const failure = failureOf(error);
+    const culprit = lines.find(({ value }) => allowWordsIn(value).includes(Object(failure.details).word));
+    throw inLine(culprit?.line ?? first, failure, failure.args?.word ?? (lines.length > 0 ? 'allow' : 'button'));
+  }
+}
+
+/** What the `servers` line sets. Like any setting, it may stand below the first use of its names. */
+export function declaredIn(text: string): Settings {
+  const declaration = linesOf(text).find(([, written]) => /^servers\b/i.test(written.normalize('NFKC')));
+  return declaration ? (readLine(...declaration, []) as Settings) : {};
+}
+
+/** The lines that are not blank or comments, with their numbers. */
+function linesOf(text: string): [number, string][] {
+  const lines: [number, string][] = [];
+  for (const [index, raw] of text.split(/\r\n?|\n/).entries()) {
+    const line = index + 1;
+    // A lone surrogate is not valid in the engine's JSON.
+    const written = raw
+      .replace(/^[\s\u200b]+/, '')
+      .trimEnd()
+      .replace(/\p{Surrogate}/gu, '\ufffd');
+    if (/^([#＃]|\/\/|$)/.test(written)) continue;
+    if (lines.length === MAX_LINES) throw inLine(line, textError('tooManyTextLines', { max: MAX_LINES }));
+    if (written.length > MAX_LINE_LENGTH) throw inLine(line, textError('textLineTooLong', { max: MAX_LINE_LENGTH }));
+    lines.push([line, written]);
+  }
+  return lines;
+}
+
+function readLine(
+  number: number,
+  written: string,
+  names: string[],
+  doubts?: Doubts,
+  isInButton = false,
+): Command | Settings {
+  const [, caption] = CAPTION.exec(written) ?? [];
+  if (caption !== undefined) return caption ? { type: 'caption', text: caption } : {};
+  const [, title] = TITLE.exec(written) ?? [];
+  if (title) return { title };
+  const line = new Line(number, written.replaceAll('\u200b', ''), names);
+  if (/^(```|~~~)/.test(written)) throw line.error('fenceInSource', {}, written.slice(0, 3));
+  if (!line.next) throw line.error('notCommandOrCaption', { word: written });
+  const known = names.length;
+  try {
+    const read = readCommand(line);
+    const warnings = 'key' in read ? warningsOf(read, line) : [];
+    const declared = 'names' in read && read.names;
+    warnings.push(...(declared ? rangeWarnings(declared, 0, line) : rangeWarnings(names, known, line)));
+    warnings.push(...keywordsAsNames(names.slice(known), line, isInButton));
+    const meant = declared && namesByCommas(line);
+    if (meant)
+      warnings.push(
+        `this is read as ${declared.length} servers: ${textError('spacesSeparateNames', { meant }).message}`,
+      );
+    const groups = 'type' in read && ignoredGroups(read, line);
+    if (groups) {
+      doubts?.ignoredGroups.push(groups);
+      warnings.push(textError('ignoredGroups', groups).message);
+    }
+    doubts?.warnings.push(...warnings.map((warning) => `line ${number}: ${warning}`));
+    return read;
+  } catch (error) {
+    if (!(error instanceof RaftError)) throw error;
+    const [word] = MARKUP.exec(written) ?? [];
+    if (word) throw line.error('markdownInSource', { word });
+    throw (
+      withSeparatorAdvice(error, line, names.slice(0, known), isInButton) ??
+      withInvisibleCharacter(withNameAdvice(error, line), line)
+    );
+  }
+}
+
+/** The word at fault may look right, as with a soft hyphen or a terminal's colour code. */
+function withInvisibleCharacter(error: RaftError, line: Line): RaftError {
+  const word: string = Object(error.details).word ?? '';
+  const code = /(?!\s)[\p{Cc}\p{Cf}]/u.exec(word)?.[0].codePointAt(0);
+  if (code === undefined) return error;
+  const character = `U+${code.toString(16).toUpperCase().padStart(4, '0')}`;
+  return reworded(error, line.error('invisibleCharacter', { character }, word));
+}

@@ -1,0 +1,49 @@
+// Reads the lines that change the membership.
+
+import { newServer } from '../names.js';
+import type { Command } from '../script.js';
+import { type Line, nearest, type Server } from './line.js';
+
+/** `add S4`, `add S4 as learner` or `add learner S4`. */
+export function readAdd(line: Line): Command {
+  // Alone, the word is a server's name.
+  let isLearner = line.remaining.length > 1 && line.remaining[1] !== 'as' && line.accept('learner');
+  const server = newServer(line);
+  if (line.accept('as')) {
+    line.example = 'add S4 as learner';
+    line.accept('a');
+    isLearner = line.accept('learner');
+    if (!isLearner && !line.accept('voter')) throw line.unexpected(['learner', 'voter']);
+  }
+  refuseSecondServer(line);
+  return { type: isLearner ? 'addLearner' : 'add', server };
+}
+
+export function readOneMember(type: 'remove' | 'promote' | 'demote', line: Line): Command {
+  const server = line.server();
+  if (type !== 'remove' && line.accept('to')) {
+    const role = type === 'promote' ? 'voter' : 'learner';
+    line.accept('a');
+    if (!line.accept(role)) throw line.unexpected([role]);
+  }
+  refuseSecondServer(line);
+  return { type, server };
+}
+
+/** `change S3 S4 S5`: the voters of C_new. */
+export function readChange(line: Line): Command {
+  if (line.remaining[1] === 'to') line.accept('voters', 'membership', 'configuration');
+  line.accept('to');
+  const servers: Server[] = [];
+  do {
+    line.accept('and');
+    // It would become the name of a new server.
+    if (!line.isAtServer && line.next.length > 4 && nearest(line.next, ['nowait'])) throw line.unexpected(['nowait']);
+    servers.push(newServer(line));
+  } while (line.next);
+  return { type: 'change', servers };
+}
+
+function refuseSecondServer(line: Line): void {
+  if (line.isAtServer || line.next === 'and') throw line.error('oneMemberOnly', {}, line.written);
+}
