@@ -3,8 +3,8 @@
 import { testsOf as listTests } from './course/grader/tests.js';
 import { between, demand } from './course/grader/trial.js';
 import type { Stage, TestInfo, Text } from './course/grader/types.js';
-import { ruleSentences as en } from './i18n/en/algorithm-rules.js';
-import { ruleSentences as zh } from './i18n/zh/algorithm-rules.js';
+import { ruleSentences as en } from './i18n/en/panels/algorithm-rules.js';
+import { ruleSentences as zh } from './i18n/zh/panels/algorithm-rules.js';
 import type { RuleId } from './model/algorithm/rules.js';
 
 export { describeAction } from './course/grader/actions.js';

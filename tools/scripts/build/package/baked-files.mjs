@@ -13,7 +13,7 @@ export const LIGHT_PARTS = {
   quorums: ['state/quorum-finder'],
   ring: ['panels/stage/ring-panel'],
   voters: ['panels/stage/voters/view'],
-  diagram: ['panels/diagram/panel', 'i18n/en/diagram', 'i18n/zh/diagram'],
+  diagram: ['panels/diagram/panel', 'i18n/en/panels/diagram', 'i18n/zh/panels/diagram'],
   sequence: ['panels/sequence/panel'],
   // A script or a mention can ask for the voter table at any time.
   'on-demand:ring': ['panels/stage/voters/view'],

@@ -3,8 +3,8 @@ import type { Appearance, Failure, FrameMessage, FrameServer, RuleName, Words } 
 import type { Hit } from '../../model/lab/breakpoints.js';
 import { decimal, tenths } from '../numbers.js';
 import { figure } from './figure.js';
-import { logs } from './logs.js';
-import { cluster } from './stage.js';
+import { logs } from './panels/logs.js';
+import { cluster } from './panels/stage.js';
 
 /** The English words of a figure with ring, logs and caption. A recorded figure downloads only these. */
 export const core = {

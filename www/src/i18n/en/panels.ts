@@ -2,19 +2,19 @@ import { englishAction, englishFact } from '../../engine/wording/events.js';
 import type { Finding } from '../../model/findings.js';
 import type { Fact } from '../../model/index.js';
 import { stepIntoKey, stepOutKey } from '../../util/debugger-keys.js';
-import { branches } from './branches.js';
-import { breakpoints } from './breakpoints.js';
 import { diagnosis } from './diagnosis.js';
-import { diagram } from './diagram.js';
 import { directing } from './directing.js';
 import { findingInEnglish } from './findings.js';
 import { givenLogs } from './given-logs.js';
-import { shortcuts } from './help.js';
-import { history } from './history.js';
-import { chaos, explorer, lab } from './lab.js';
-import { metrics } from './metrics.js';
-import { share } from './share.js';
-import { violations } from './violations.js';
+import { branches } from './panels/branches.js';
+import { breakpoints } from './panels/breakpoints.js';
+import { diagram } from './panels/diagram.js';
+import { shortcuts } from './panels/help.js';
+import { history } from './panels/history.js';
+import { chaos, explorer, lab } from './panels/lab.js';
+import { metrics } from './panels/metrics.js';
+import { share } from './panels/share.js';
+import { violations } from './panels/violations.js';
 
 /** Strings of the lazily loaded panels. They are downloaded with the first such panel. */
 export const panelWords = {

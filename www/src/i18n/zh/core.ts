@@ -5,8 +5,8 @@ import type { core as english } from '../en/core.js';
 import { decimal, tenths } from '../numbers.js';
 import { figure } from './figure.js';
 import { INVARIANTS } from './invariants.js';
-import { logs } from './logs.js';
-import { cluster } from './stage.js';
+import { logs } from './panels/logs.js';
+import { cluster } from './panels/stage.js';
 
 /** The Chinese words of a figure with ring, logs and caption. A recorded figure downloads only these. */
 export const core: typeof english = {

@@ -3,20 +3,20 @@ import type { Fact } from '../../model/index.js';
 import { stepIntoKey, stepOutKey } from '../../util/debugger-keys.js';
 import type { PanelWords } from '../index.js';
 import { chineseAction } from './actions.js';
-import { branches } from './branches.js';
-import { breakpoints } from './breakpoints.js';
 import { diagnosis } from './diagnosis.js';
-import { diagram } from './diagram.js';
 import { directing } from './directing.js';
 import { chineseFact } from './facts.js';
 import { findingInChinese } from './findings.js';
 import { givenLogs } from './given-logs.js';
-import { shortcuts } from './help.js';
-import { history } from './history.js';
-import { chaos, explorer, lab } from './lab.js';
-import { metrics } from './metrics.js';
-import { share } from './share.js';
-import { violations } from './violations.js';
+import { branches } from './panels/branches.js';
+import { breakpoints } from './panels/breakpoints.js';
+import { diagram } from './panels/diagram.js';
+import { shortcuts } from './panels/help.js';
+import { history } from './panels/history.js';
+import { chaos, explorer, lab } from './panels/lab.js';
+import { metrics } from './panels/metrics.js';
+import { share } from './panels/share.js';
+import { violations } from './panels/violations.js';
 
 /** 面板、帮助和文件所用的文字，首次打开其中之一时才加载。 */
 export const panelWords: PanelWords = {

@@ -1,7 +1,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
-import type { AlgorithmWords } from '../../i18n/en/algorithm.js';
+import type { AlgorithmWords } from '../../i18n/en/panels/algorithm.js';
 import { eventOfRule } from '../../model/algorithm/explain.js';
 import {
   ALGORITHM_RULES,

@@ -1,4 +1,4 @@
-import type { AlgorithmWords } from '../../i18n/en/algorithm.js';
+import type { AlgorithmWords } from '../../i18n/en/panels/algorithm.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { Applied, Explanation, Outcome } from '../../model/algorithm/types.js';
 

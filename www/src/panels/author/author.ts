@@ -1,5 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import type { AuthorWords } from '../../i18n/en/author.js';
+import type { AuthorWords } from '../../i18n/en/panels/author.js';
 import type { AuthorCommand } from '../../model/commands/author-command.js';
 import type { Condition, Scenario, Words } from '../../model/index.js';
 import type { Problem, RunFailure } from '../../model/scenario-problem.js';

@@ -1,6 +1,6 @@
 import { failureOf } from '../../engine/error.js';
 import { RaftError } from '../../engine.js';
-import type { AuthorWords } from '../../i18n/en/author.js';
+import type { AuthorWords } from '../../i18n/en/panels/author.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { Scenario } from '../../model/index.js';
 import type { Problem } from '../../model/scenario-problem.js';

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { AuthorWords } from '../../i18n/en/author.js';
+import type { AuthorWords } from '../../i18n/en/panels/author.js';
 import type { AuthorCommand, Embedding } from '../../model/commands/author-command.js';
 import { fieldFor } from '../../ui/field.js';
 import { lengthOf } from '../../ui/length.js';

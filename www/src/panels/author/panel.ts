@@ -1,6 +1,6 @@
 import { MAX_LINES } from '../../engine/shapes.js';
 import type { Cluster } from '../../engine.js';
-import type { AuthorWords } from '../../i18n/en/author.js';
+import type { AuthorWords } from '../../i18n/en/panels/author.js';
 import { staysSpare, withoutSpares } from '../../model/cluster/spares.js';
 import type { AuthorCommand } from '../../model/commands/author-command.js';
 import type { Condition, RuleView, Scenario, Words } from '../../model/index.js';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { MAX_LINES } from '../../engine/shapes.js';
 import { Cluster, type Scenario } from '../../engine.js';
-import { author as zh } from '../../i18n/zh/author.js';
+import { author as zh } from '../../i18n/zh/panels/author.js';
 import { isTooLong, type Mark } from '../../state/author-marks.js';
 import { AuthorState } from '../../state/author-state.js';
 import { UndoStack } from '../../state/undo-stack.js';

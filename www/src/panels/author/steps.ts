@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { AuthorWords } from '../../i18n/en/author.js';
+import type { AuthorWords } from '../../i18n/en/panels/author.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { AuthorCommand } from '../../model/commands/author-command.js';
 import type { Condition, ScriptStep, Words } from '../../model/index.js';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { INVARIANTS } from '../../engine/catalog/names.js';
 import { Cluster } from '../../engine.js';
-import { violations } from '../../i18n/en/violations.js';
+import { violations } from '../../i18n/en/panels/violations.js';
 import type { OperationView } from '../../model/index.js';
 import { anomalyOf } from './anomaly.js';
 

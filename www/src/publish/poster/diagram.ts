@@ -1,8 +1,8 @@
 // The space-time diagram of a poster: what has happened since the previous caption.
 
-import { diagram as en } from '../../i18n/en/diagram.js';
+import { diagram as en } from '../../i18n/en/panels/diagram.js';
 import { serverNames } from '../../i18n/named.js';
-import { diagram as zh } from '../../i18n/zh/diagram.js';
+import { diagram as zh } from '../../i18n/zh/panels/diagram.js';
 import { isSpare } from '../../model/index.js';
 import { Axis } from '../../panels/diagram/axis.js';
 import { pictureOf } from '../../panels/diagram/figure.js';
