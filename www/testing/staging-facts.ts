@@ -7,7 +7,7 @@ import { zh } from '../src/i18n/zh/index.js';
 import { isRuleOn } from '../src/model/cluster/majority.js';
 import type { RecordedMove } from '../src/model/directed-move.js';
 import { Reach } from '../src/model/reach/reach.js';
-import { describeDirected } from '../src/narration/moves/staging/describe.js';
+import { describeDirected } from '../src/narration/staging/describe.js';
 
 const numbers = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
 const sorted = (ids: Iterable<number>): number[] => [...new Set(ids)].sort((a, b) => a - b);

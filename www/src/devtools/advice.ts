@@ -5,7 +5,7 @@ import type { Cluster } from '../engine.js';
 import { en } from '../i18n/en/index.js';
 import type { RecordedMove } from '../model/directed-move.js';
 import { type Frame, leaderOf } from '../model/index.js';
-import { describeDirected } from '../narration/moves/staging/describe.js';
+import { describeDirected } from '../narration/staging/describe.js';
 import { isManual } from './manual-delivery.js';
 import type { ConsoleServer } from './servers.js';
 import type { DebugTarget } from './target.js';

@@ -11,7 +11,7 @@ import { Reach } from '../model/reach/reach.js';
 import { direct } from '../moves/staging/direct.js';
 import { isOffered } from '../moves/staging/offer.js';
 import { type Narration, narrateCluster, type UserMove } from '../narration/moves/narrate.js';
-import { describeDirected } from '../narration/moves/staging/describe.js';
+import { describeDirected } from '../narration/staging/describe.js';
 import { languageIn } from '../util/language.js';
 import { sayForked } from './commands.js';
 import { findMoveToNarrate, noteMove } from './last-move.js';

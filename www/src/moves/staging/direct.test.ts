@@ -9,7 +9,7 @@ import { isVisibleStep } from '../../model/events/step-events.js';
 import { nextMark } from '../../model/events/timeline-marks.js';
 import { leaderOf } from '../../model/index.js';
 import { foldMoves } from '../../model/move-notes.js';
-import { describeDirected } from '../../narration/moves/staging/describe.js';
+import { describeDirected } from '../../narration/staging/describe.js';
 import { direct } from './direct.js';
 import { MAX_TIMEOUTS } from './director.js';
 import { directedMoves } from './recorded.js';

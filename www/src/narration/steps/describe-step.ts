@@ -8,7 +8,7 @@ import { readMoveNote } from '../../model/directed-move.js';
 import { eventsOfStep, isMoveNote } from '../../model/events/step-events.js';
 import { directedMoves } from '../../moves/staging/recorded.js';
 import { languageIn } from '../../util/language.js';
-import { describeDirected } from '../moves/staging/describe.js';
+import { describeDirected } from '../staging/describe.js';
 import { describePrompt, describeSetting } from './actions.js';
 import { describeElection, describeNewTerm, describeTie } from './elections.js';
 import { describeFault } from './faults.js';

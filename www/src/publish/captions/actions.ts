@@ -7,7 +7,7 @@ import type { Action } from '../../model/index.js';
 import { isUp } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
 import { findObstacle } from '../../narration/moves/cluster.js';
-import { describeDirected } from '../../narration/moves/staging/describe.js';
+import { describeDirected } from '../../narration/staging/describe.js';
 import { describeStep } from '../../narration/steps/describe-step.js';
 import { type Draft, groupAdjacent, lastOf, only, sortedIds } from './draft.js';
 import { lastStepOf, type PostMove, withRefusal } from './recorded-moves.js';

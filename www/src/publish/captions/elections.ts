@@ -6,7 +6,7 @@ import type { Milestone } from '../../model/milestones/index.js';
 import { isCandidate } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
 import type { Situation } from '../../narration/moves/situation.js';
-import { directedWords } from '../../narration/moves/staging/describe.js';
+import { directedWords } from '../../narration/staging/describe.js';
 import { type Campaign, campaignsOf } from './campaigns.js';
 import { type Draft, type EventOf, sortedIds, type Topic } from './draft.js';
 import type { Timeout } from './post-strings.js';

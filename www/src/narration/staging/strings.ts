@@ -1,9 +1,9 @@
 // The sentences about directed moves. Whoever stages a run knows terms and entries, so these name them.
 
-import type { Tally } from '../../../model/reach/connectivity.js';
-import { z } from '../../phrases/chinese.js';
-import { outOf, totalZh } from '../../phrases/counts.js';
-import { whyRefused } from '../../phrases/votes.js';
+import type { Tally } from '../../model/reach/connectivity.js';
+import { z } from '../phrases/chinese.js';
+import { outOf, totalZh } from '../phrases/counts.js';
+import { whyRefused } from '../phrases/votes.js';
 
 const range = (first: number, last: number): string =>
   first === last ? `${last}` : `${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;

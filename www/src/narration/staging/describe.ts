@@ -1,19 +1,19 @@
 // Says what came of a directed move, for the Sandbox's sentence and for a post.
 
-import { ROLE } from '../../../engine/frame.js';
-import type { Run } from '../../../engine/run.js';
-import { hasMajorityRule, isRuleOn } from '../../../model/cluster/majority.js';
-import type { RecordedMove } from '../../../model/directed-move.js';
-import { stateAt } from '../../../model/events/step-events.js';
-import type { EventView, FrameServer } from '../../../model/index.js';
-import { type Milestone, type MilestoneType, milestonesAround } from '../../../model/milestones/index.js';
-import { compareLogs, isUp } from '../../../model/reach/connectivity.js';
-import { Reach } from '../../../model/reach/reach.js';
-import { leaderFor } from '../../../moves/staging/offer.js';
-import { firstReplicated, isStoredElsewhere, stagedEntry } from '../../../moves/staging/staged-entries.js';
-import { languageIn } from '../../../util/language.js';
-import { listServers } from '../../phrases/counts.js';
-import type { Names } from '../situation.js';
+import { ROLE } from '../../engine/frame.js';
+import type { Run } from '../../engine/run.js';
+import { hasMajorityRule, isRuleOn } from '../../model/cluster/majority.js';
+import type { RecordedMove } from '../../model/directed-move.js';
+import { stateAt } from '../../model/events/step-events.js';
+import type { EventView, FrameServer } from '../../model/index.js';
+import { type Milestone, type MilestoneType, milestonesAround } from '../../model/milestones/index.js';
+import { compareLogs, isUp } from '../../model/reach/connectivity.js';
+import { Reach } from '../../model/reach/reach.js';
+import { leaderFor } from '../../moves/staging/offer.js';
+import { firstReplicated, isStoredElsewhere, stagedEntry } from '../../moves/staging/staged-entries.js';
+import { languageIn } from '../../util/language.js';
+import type { Names } from '../moves/situation.js';
+import { listServers } from '../phrases/counts.js';
 import { chinese, english } from './strings.js';
 
 type ServerNames = Pick<Names, 'tag' | 'serverName'>;
