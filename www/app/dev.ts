@@ -3,7 +3,7 @@
 import { html, nothing, render } from 'lit';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import { whileAlive } from '../src/state/failure.js';
-import { lessonFor } from '../src/state/lessons.js';
+import { lessonFor } from '../src/state/sources/lessons.js';
 import type { Store } from '../src/state/store.js';
 import './dev.css';
 

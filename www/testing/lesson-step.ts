@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
 import type { Cluster } from '../src/engine.js';
-import { lessonFor } from '../src/state/lessons.js';
-import type { Source } from '../src/state/source.js';
+import { lessonFor } from '../src/state/sources/lessons.js';
+import type { Source } from '../src/state/sources/source.js';
 import { moveTo } from '../src/state/story/pacing.js';
 import { pacedRun } from '../src/state/story/story.js';
 import { openCluster } from './open-cluster.js';

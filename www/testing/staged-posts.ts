@@ -9,7 +9,7 @@ import { isCandidate } from '../src/model/reach/connectivity.js';
 import { direct } from '../src/moves/staging/direct.js';
 import type { Caption } from '../src/publish/captions/annotations.js';
 import { annotateRun } from '../src/publish/captions/auto-captions.js';
-import { Operator } from '../src/state/operator.js';
+import { Operator } from '../src/state/moves/operator.js';
 import { openCluster } from './open-cluster.js';
 
 export interface Staging {

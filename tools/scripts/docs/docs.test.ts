@@ -7,7 +7,7 @@ import { describe, expect, test, vi } from 'vitest';
 import type { Cluster } from '../../../www/src/engine.js';
 import { optionsIn } from '../../../www/src/model/text-form/options.js';
 import { figureWarnings } from '../../../www/src/publish/markdown/warnings.js';
-import type { Source } from '../../../www/src/state/source.js';
+import type { Source } from '../../../www/src/state/sources/source.js';
 import { parseJsonc } from '../../../www/src/util/json.js';
 import { Workshop } from '../../../www/src/workshop.js';
 import { fixture, RELEASES, runProgram } from '../../../www/testing/examples.js';

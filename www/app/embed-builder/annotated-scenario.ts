@@ -8,7 +8,7 @@ import { titled } from '../../src/panels/author/draft.js';
 import { linkTo } from '../../src/panels/author/dry-run.js';
 import { write } from '../../src/panels/author/script-writer.js';
 import type { Annotations, Caption } from '../../src/publish/captions/annotations.js';
-import { openSource, type Source } from '../../src/state/source.js';
+import { openSource, type Source } from '../../src/state/sources/source.js';
 
 /** A run as a scenario whose script repeats the user's actions, with the captions between them. */
 export interface AnnotatedScenario {

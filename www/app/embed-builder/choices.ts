@@ -5,7 +5,7 @@ import { optionsIn } from '../../src/model/text-form/options.js';
 import { type Annotations, isBlank } from '../../src/publish/captions/annotations.js';
 import type { Omission } from '../../src/publish/captions/auto-captions.js';
 import { loadModule } from '../../src/state/failure.js';
-import type { Source } from '../../src/state/source.js';
+import type { Source } from '../../src/state/sources/source.js';
 import { ID_PATTERN } from '../../src/util/random-id.js';
 import { type Figure, formatFigure, parseFigure, RUN_OPTIONS } from '../embed/figure.js';
 import { type AnnotatedScenario, annotatedScenario, withRun } from './annotated-scenario.js';

@@ -5,7 +5,7 @@ import '../../src/raft-playground.js';
 import type { Language } from '../../src/i18n/index.js';
 import type { Scenario } from '../../src/model/index.js';
 import type { Omission } from '../../src/publish/captions/auto-captions.js';
-import { scenarioJson } from '../../src/state/scenarios.js';
+import { scenarioJson } from '../../src/state/sources/scenarios.js';
 import { randomId } from '../../src/util/random-id.js';
 import { startSiteBar } from '../bar.js';
 import { type Titles, titlesIn } from '../experiments.js';

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Cluster } from '../../src/engine.js';
 import { momentAt } from '../../src/model/figure/story.js';
 import { withPlaced } from '../../src/publish/captions/annotations.js';
-import type { Source } from '../../src/state/source.js';
+import type { Source } from '../../src/state/sources/source.js';
 import { buildStory, captionMoments, pacedRun } from '../../src/state/story/story.js';
 import { markOutdatedSteps } from '../../src/state/story/story-pictures.js';
 import { readingMs, StoryPlayer } from '../../src/state/story/story-player.js';

@@ -6,7 +6,7 @@ import { momentsOfLines, withoutOption } from '../../src/model/text-form/editing
 import { checkPlayable } from '../../src/moves/check.js';
 import type { Caption } from '../../src/publish/captions/annotations.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { linesOf } from '../../src/state/source.js';
+import { linesOf } from '../../src/state/sources/source.js';
 import { exposeAsRaft } from '../console.js';
 import { createFigure, type Figure } from '../embed/figure.js';
 import { type AllowRefusal, refusalOf } from './allow-fields.js';

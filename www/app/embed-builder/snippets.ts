@@ -1,8 +1,8 @@
 // The code that the builder offers for a figure.
 
 import { optionsIn } from '../../src/model/text-form/options.js';
-import { escapeAttribute } from '../../src/state/embedding.js';
-import { isTextForm } from '../../src/state/source.js';
+import { escapeAttribute } from '../../src/state/sharing/embedding.js';
+import { isTextForm } from '../../src/state/sources/source.js';
 import { FOLLOW_PAGE, formatFigure } from '../embed/figure.js';
 import type { Appearance } from './appearance.js';
 import type { BuiltFigure } from './choices.js';

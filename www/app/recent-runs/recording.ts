@@ -2,8 +2,8 @@
 
 import type { Packed, RecordedAction } from '../../src/engine/formats/transcript.js';
 import type { Scenario } from '../../src/model/index.js';
+import type { Done } from '../../src/state/runs/undo-stack.js';
 import type { StoredRun } from '../../src/state/session/session.js';
-import type { Done } from '../../src/state/undo-stack.js';
 
 interface Recording {
   scenario: Scenario;

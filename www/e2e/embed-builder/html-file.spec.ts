@@ -12,7 +12,7 @@ import { dist } from '../../../tools/scripts/build/paths.mjs';
 import { linkChunks } from '../../app/embed-builder/html-file/chunks.js';
 import type { PartList } from '../../src/publish/bake/package-files.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { escapeAttribute } from '../../src/state/embedding.js';
+import { escapeAttribute } from '../../src/state/sharing/embedding.js';
 import { faults } from '../support/axe.js';
 import { ready } from '../support/element.js';
 import { useBlog } from '../support/foreign.js';

@@ -9,7 +9,7 @@ import type { DirectedMove } from '../model/directed-move.js';
 import { nextChange, type Stops } from '../moves/next-change/changes.js';
 import { direct } from '../moves/staging/direct.js';
 import type { Breakpoints } from '../state/breakpoints.js';
-import { stepToChange } from '../state/next-change.js';
+import { stepToChange } from '../state/moves/next-change.js';
 import type { Store } from '../state/store.js';
 import { warnIfFailed } from './advice.js';
 import { warnIfLong } from './debug-run.js';

@@ -1,7 +1,7 @@
 import type { FigureOptions } from '../model/figure/figure.js';
 import { scriptIn } from '../model/figure/script-in-place.js';
 import { optionsIn } from '../model/text-form/options.js';
-import type { Source } from '../state/source.js';
+import type { Source } from '../state/sources/source.js';
 
 export { scriptIn };
 

@@ -6,7 +6,7 @@ import { failureOf } from '../engine/error.js';
 import { withoutPlace } from '../engine/failure.js';
 import { Cluster, RaftError } from '../engine.js';
 import { parse, scenarioOf } from '../model/text-form/index.js';
-import { scenarioJson } from '../state/scenarios.js';
+import { scenarioJson } from '../state/sources/scenarios.js';
 import { Workshop } from '../workshop.js';
 import { chineseError } from './zh/errors.js';
 import { REASONS } from './zh/reasons.js';

@@ -9,8 +9,8 @@ import { type Ability, atHead, type Run, type RunState } from '../engine/run.js'
 import { Cluster } from '../engine.js';
 import { en } from '../i18n/en/index.js';
 import { COMMANDS } from '../state/commands.js';
-import { openBaseline } from '../state/contrast-source.js';
 import { NO_MARKUP } from '../state/host.js';
+import { openBaseline } from '../state/sources/contrast-source.js';
 import { Store } from '../state/store.js';
 import { Workbench } from '../state/workbench.js';
 import { tabsOf } from './tabs.js';

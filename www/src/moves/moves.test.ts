@@ -11,7 +11,7 @@ import { leaderOf } from '../model/index.js';
 import { RecordedRun } from '../model/recorded/recorded-run.js';
 import { describeCluster, narrate, type UserMove } from '../narration/moves/narrate.js';
 import { recordFigure } from '../publish/record-figure.js';
-import type { Source } from '../state/source.js';
+import type { Source } from '../state/sources/source.js';
 import { type BuiltInRequest, type ButtonMove, moveOn, whyUnavailable } from './offer.js';
 import { makeMove } from './play.js';
 import { takeOver } from './take-over.js';

@@ -13,7 +13,7 @@ import { record } from '../model/recorded/record.js';
 import { RecordedRun } from '../model/recorded/recorded-run.js';
 import { NO_FACTS } from '../model/stage-facts.js';
 import { partitionOf } from '../moves/offer.js';
-import { QuorumFinder } from '../state/quorum-finder.js';
+import { QuorumFinder } from '../state/queries/quorum-finder.js';
 import { drawing as copies } from './drawings/copies.js';
 import { drawing as disk } from './drawings/disk.js';
 import { ANYWHERE, type Drawing, type Focus } from './drawings/drawing.js';

@@ -11,7 +11,7 @@ import { recordedError } from '../model/recorded/reasons.js';
 import { type RecordOptions, record } from '../model/recorded/record.js';
 import { optionsIn } from '../model/text-form/options.js';
 import { checkPlayable } from '../moves/check.js';
-import { openSource, type Source } from '../state/source.js';
+import { openSource, type Source } from '../state/sources/source.js';
 import { runAhead } from '../state/story/story.js';
 
 export { toDataUrl } from '../model/recorded/figure-file.js';

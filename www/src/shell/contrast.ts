@@ -9,7 +9,7 @@ import { eventList, inspector, status } from '../panels/baseline/side.js';
 import { toolbar } from '../panels/baseline/toolbar.js';
 import * as history from '../panels/history/panel.js';
 import * as stage from '../panels/stage/panel.js';
-import { openBaseline } from '../state/contrast-source.js';
+import { openBaseline } from '../state/sources/contrast-source.js';
 import { Workbench } from '../state/workbench.js';
 import type { Mount } from '../ui/panel.js';
 import { sheetOf } from '../ui/sheet.js';

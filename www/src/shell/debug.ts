@@ -2,10 +2,10 @@ import type { Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
 import type { Commands } from '../model/commands/commands.js';
 import { loadModule } from '../state/failure.js';
+import type { BranchStep } from '../state/runs/undo-stack.js';
 import type { Store } from '../state/store.js';
 import { moveTo, positionOf } from '../state/story/pacing.js';
 import { pacedRun } from '../state/story/story.js';
-import type { BranchStep } from '../state/undo-stack.js';
 import { TEXT_INTERVAL_MS } from './scheduler.js';
 
 const MAX_FRAME_MS = 500;

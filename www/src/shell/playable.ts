@@ -5,7 +5,7 @@ import { scriptIn } from '../model/figure/script-in-place.js';
 import { mountMoveCaption } from '../panels/figure/move-caption.js';
 import { mountMoves } from '../panels/figure/moves.js';
 import { mountPlayableRing } from '../panels/stage/playable-ring.js';
-import { ReaderMoves } from '../state/reader-moves.js';
+import { ReaderMoves } from '../state/moves/reader-moves.js';
 import type { Store } from '../state/store.js';
 import type { Kit, Look } from './look.js';
 

@@ -6,9 +6,9 @@ import { captionHighlights, type Highlight, NO_HIGHLIGHT, parseHighlight, reveal
 import { momentAt } from '../model/figure/story.js';
 import { findTab, layoutOf } from '../model/tabs.js';
 import { loadModule, whileAlive } from '../state/failure.js';
-import { findHome } from '../state/home.js';
-import type { Notify } from '../state/run-monitor.js';
-import type { Source } from '../state/source.js';
+import type { Notify } from '../state/runs/run-monitor.js';
+import { findHome } from '../state/sharing/home.js';
+import type { Source } from '../state/sources/source.js';
 import { Store } from '../state/store.js';
 import { offerTour } from '../state/tour.js';
 import { Comparison } from './comparison.js';

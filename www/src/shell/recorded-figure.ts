@@ -1,7 +1,7 @@
 // What a recorded figure downloads: the store and the shell without `application.ts`.
 
 // Imported here because the run loader's lazy import would cost another round trip.
-import '../state/recorded-figure.js';
+import '../state/sources/recorded-figure.js';
 import { type CoreStrings, languageIn, loadStrings } from '../i18n/index.js';
 import type { FigureOptions } from '../model/figure/figure.js';
 import { figureLook } from './figure-look.js';

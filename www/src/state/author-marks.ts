@@ -2,7 +2,7 @@ import type { Packed, RecordedAction } from '../engine/formats/transcript.js';
 import { MAX_LINES } from '../engine/shapes.js';
 import type { Cluster } from '../engine.js';
 import type { Condition, Scenario, Words } from '../model/index.js';
-import type { BranchStep } from './undo-stack.js';
+import type { BranchStep } from './runs/undo-stack.js';
 
 interface Fork {
   parent: number | null;

@@ -1,8 +1,8 @@
 import type { Run } from '../engine/run.js';
 import type { FigureOptions } from '../model/figure/figure.js';
-import type { Scheduler } from '../player.js';
-import type { Notify } from './run-monitor.js';
-import type { Source } from './source.js';
+import type { Scheduler } from './playback/player.js';
+import type { Notify } from './runs/run-monitor.js';
+import type { Source } from './sources/source.js';
 
 /** What the element's attributes ask for. The answers may change while a run is shown. */
 export interface Markup {

@@ -7,10 +7,10 @@ export const BAKED_FILES = 'baked-files.json';
 /** The modules of www/src that a figure of ring, logs, diagram, sequence and caption imports, by the parts of www/src/publish/bake/site.ts. */
 export const LIGHT_PARTS = {
   script: ['raft-playground'],
-  figure: ['shell/recorded-figure', 'state/recorded-figure', 'state/built-in-runs'],
+  figure: ['shell/recorded-figure', 'state/sources/recorded-figure', 'state/sources/built-in-runs'],
   'words:en': ['i18n/en/core'],
   'words:zh': ['i18n/zh/core'],
-  quorums: ['state/quorum-finder'],
+  quorums: ['state/queries/quorum-finder'],
   ring: ['panels/stage/ring-panel'],
   voters: ['panels/stage/voters/view'],
   diagram: ['panels/diagram/panel', 'i18n/en/panels/diagram', 'i18n/zh/panels/diagram'],

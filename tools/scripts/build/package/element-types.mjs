@@ -2,7 +2,7 @@
 
 /** For each element, the type that maps the names of its events to their details. */
 const DETAILS = {
-  'raft-playground': "import('./state/run-monitor.js').PlaygroundEvents",
+  'raft-playground': "import('./state/runs/run-monitor.js').PlaygroundEvents",
   'raft-contrast':
     '{ ready: null; momentchange: { number: number; inStory: boolean }; error: { code: string; message: string } }',
 };

@@ -18,7 +18,7 @@ const LAZY_FENCES = 'element/light/lazy-fences';
 /** The modules whose text is replaced by that of a stub. So a stub may import only types. */
 const STUBS = {
   'state/playback/plain': 'element/light/plain-playback',
-  'state/built-in-runs': 'element/light/built-in-runs',
+  'state/sources/built-in-runs': 'element/light/built-in-runs',
 };
 
 /** @returns {import('vite').Plugin} */

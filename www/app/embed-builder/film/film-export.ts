@@ -1,6 +1,6 @@
 // Turns a figure into a GIF or a video. The frames come from stepping its story, so they do not depend on the machine's speed.
 
-import { MAX_SPEED } from '../../../src/player.js';
+import { MAX_SPEED } from '../../../src/state/playback/player.js';
 import type { Drawing } from '../../../src/ui/figure/marks.js';
 import { paint } from '../../../src/ui/figure/paint.js';
 import { fileName } from '../../../src/util/file-name.js';

@@ -5,7 +5,7 @@ import { startTag } from '../../../src/publish/bake/page/tags.js';
 import type { StandaloneFigure } from '../../../src/publish/bake/standalone.js';
 import type { Attributes } from '../../../src/publish/markdown/markup.js';
 import { recordFigure } from '../../../src/publish/record-figure.js';
-import { escapeAttribute } from '../../../src/state/embedding.js';
+import { escapeAttribute } from '../../../src/state/sharing/embedding.js';
 import { hashOf } from '../../../src/util/hash.js';
 import { type Language, languageIn } from '../../../src/util/language.js';
 import type { Figure } from '../../embed/figure.js';

@@ -6,7 +6,7 @@ import type { Scenario } from '../../model/index.js';
 import { type Anchor, runKey } from '../../model/lessons/lesson.js';
 import { pageError } from '../../model/reasons.js';
 import { loadModule } from '../../state/failure.js';
-import { baselineJson, lessonOf, scenarioJson, scenarioNames } from '../../state/scenarios.js';
+import { baselineJson, lessonOf, scenarioJson, scenarioNames } from '../../state/sources/scenarios.js';
 import { reach, scriptedRun } from '../../state/story/lesson-story.js';
 import { isBaseline, openSimulation, type Simulation } from './simulation.js';
 import type { Challenge, LessonStart } from './types.js';

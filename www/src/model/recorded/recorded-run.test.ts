@@ -11,7 +11,7 @@ import { History } from '../../panels/diagram/history.js';
 import { readData } from '../../panels/stage/facts.js';
 import { Losses } from '../../panels/stage/losses.js';
 import { chainOf } from '../../panels/why/chain.js';
-import { RunSummary } from '../../state/run-summary.js';
+import { RunSummary } from '../../state/runs/run-summary.js';
 import { MAX_LENGTH, MAX_STEPS } from './format.js';
 import { record } from './record.js';
 import { RecordedRun } from './recorded-run.js';

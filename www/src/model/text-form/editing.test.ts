@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
-import { linesOf } from '../../state/source.js';
+import { linesOf } from '../../state/sources/source.js';
 import { suggest } from './completion.js';
 import { momentsOfLines, withoutFence, withoutOption } from './editing.js';
 import { tokensOf } from './parser/tokens.js';

@@ -4,7 +4,7 @@ import { openCluster } from '../../../testing/open-cluster.js';
 import { testSample } from '../../../testing/sample.js';
 import { type Cluster, RaftError } from '../../engine.js';
 import { chineseError } from '../../i18n/zh/errors.js';
-import type { Source } from '../../state/source.js';
+import type { Source } from '../../state/sources/source.js';
 import { optionsIn } from './options.js';
 import { MAX_CHARACTERS, MAX_LINES, parse } from './parser/parse.js';
 

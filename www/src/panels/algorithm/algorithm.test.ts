@@ -11,7 +11,7 @@ import type { Applied } from '../../model/algorithm/types.js';
 import type { Moment } from '../../model/figure/story.js';
 import type { Scenario } from '../../model/index.js';
 import type { Lesson, LessonRun } from '../../model/lessons/lesson.js';
-import { scenarioNames } from '../../state/scenarios.js';
+import { scenarioNames } from '../../state/sources/scenarios.js';
 import { lessonStory, scriptedRun } from '../../state/story/lesson-story.js';
 import { LESSONS } from './lessons.js';
 import { subjectOf } from './moment.js';

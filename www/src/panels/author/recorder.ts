@@ -11,7 +11,7 @@ import {
   type Take,
 } from '../../state/author-marks.js';
 import type { AuthorState } from '../../state/author-state.js';
-import type { BranchStep } from '../../state/undo-stack.js';
+import type { BranchStep } from '../../state/runs/undo-stack.js';
 import type { Annotation } from './draft.js';
 import { lastRows, type Row } from './steps.js';
 

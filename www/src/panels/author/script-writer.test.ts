@@ -7,7 +7,7 @@ import { Cluster, type Scenario } from '../../engine.js';
 import { author as zh } from '../../i18n/zh/panels/author.js';
 import { isTooLong, type Mark } from '../../state/author-marks.js';
 import { AuthorState } from '../../state/author-state.js';
-import { UndoStack } from '../../state/undo-stack.js';
+import { UndoStack } from '../../state/runs/undo-stack.js';
 import { dryRun, linkTo } from './dry-run.js';
 import { Recorder } from './recorder.js';
 import { write } from './script-writer.js';

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type BranchView, Cluster, RaftError } from '../../engine.js';
-import { BranchBook, MAX_NAME } from '../../state/branches.js';
+import { BranchBook, MAX_NAME } from '../../state/runs/branches.js';
 import { Comparer, commonSteps, lastSame } from './compare.js';
 
 let cluster: Cluster;

@@ -1,6 +1,6 @@
 import type { BranchView, Cluster } from '../../engine.js';
-import type { BranchBook } from '../../state/branches.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
+import type { BranchBook } from '../../state/runs/branches.js';
 import { count, objectWith } from '../../state/session/stored-shapes.js';
 import type { Mount } from '../../ui/panel.js';
 import type { PanelHost } from '../../ui/view.js';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
 import { PRESETS } from '../../model/cluster/presets.js';
 import type { TermStart } from '../../model/events/terms.js';
-import { memberTermStarts } from '../../state/member-terms.js';
+import { memberTermStarts } from '../../state/queries/member-terms.js';
 import { Overview } from './overview.js';
 import { axisOf, historyOf } from './testing.js';
 

@@ -1,6 +1,6 @@
 import { html } from 'lit';
 import type { Strings } from '../../i18n/index.js';
-import { showsSiteSandbox } from '../../state/stepping.js';
+import { showsSiteSandbox } from '../../state/moves/stepping.js';
 import type { PanelContext } from '../../ui/panel.js';
 import type { Wrap } from './panel.js';
 

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { atLessonStep } from '../../../testing/lesson-step.js';
 import { en } from '../../i18n/en/index.js';
-import { openBaseline } from '../../state/contrast-source.js';
-import { lessonFor } from '../../state/lessons.js';
+import { openBaseline } from '../../state/sources/contrast-source.js';
+import { lessonFor } from '../../state/sources/lessons.js';
 import { moveTo } from '../../state/story/pacing.js';
 import { pacedRun } from '../../state/story/story.js';
 import { ANYWHERE } from './drawing.js';

@@ -9,7 +9,7 @@ import { parseHighlight, targetsOf } from '../../model/figure/highlight.js';
 import type { Lesson } from '../../model/lessons/lesson.js';
 import { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { recordFigure } from '../../publish/record-figure.js';
-import { scenarioNames } from '../../state/scenarios.js';
+import { scenarioNames } from '../../state/sources/scenarios.js';
 import { DRAWINGS } from './registry.js';
 
 const drawingsIn = (highlight = '') => targetsOf(parseHighlight(highlight), 'drawing');

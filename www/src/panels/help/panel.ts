@@ -1,4 +1,4 @@
-import { showsSiteSandbox } from '../../state/stepping.js';
+import { showsSiteSandbox } from '../../state/moves/stepping.js';
 import type { Mount } from '../../ui/panel.js';
 import { HelpView } from './help.js';
 

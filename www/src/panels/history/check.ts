@@ -1,7 +1,7 @@
 import type { RunWith } from '../../engine/run.js';
 import type { HistoryReport } from '../../model/index.js';
-import { checkRecording } from '../../state/consistency-check.js';
 import { failureOf } from '../../state/failure.js';
+import { checkRecording } from '../../state/queries/consistency-check.js';
 import type { CheckProgress, Hooks } from '../../workshop.js';
 import type { CheckState } from './state.js';
 

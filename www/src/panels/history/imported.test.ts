@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { chineseError } from '../../i18n/zh/errors.js';
-import { detectKind } from '../../state/file-kind.js';
+import { detectKind } from '../../state/sources/file-kind.js';
 import { Workshop } from '../../workshop.js';
 import { ImportedHistory, initialOption } from './imported.js';
 

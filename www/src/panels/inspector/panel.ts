@@ -1,7 +1,7 @@
 import { html, render } from 'lit';
 import type { Selection } from '../../model/index.js';
 import { linkOf } from '../../model/selection.js';
-import { isSiteSandbox } from '../../state/stepping.js';
+import { isSiteSandbox } from '../../state/moves/stepping.js';
 import type { RunMount } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';
 import css from './inspector.css?inline';

@@ -2,7 +2,7 @@ import * as is from '../../engine/arguments.js';
 import type { BranchView, Cluster } from '../../engine.js';
 import { type ChartId, targetsOf } from '../../model/figure/highlight.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
-import type { RunSummary } from '../../state/run-summary.js';
+import type { RunSummary } from '../../state/runs/run-summary.js';
 import { objectWith } from '../../state/session/stored-shapes.js';
 import type { Picture } from '../../ui/figure/caption.js';
 import type { Mount } from '../../ui/panel.js';

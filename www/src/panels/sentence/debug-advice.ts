@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Run } from '../../engine/run.js';
 import type { Strings } from '../../i18n/index.js';
-import { showsSiteSandbox } from '../../state/stepping.js';
+import { showsSiteSandbox } from '../../state/moves/stepping.js';
 import type { PanelContext } from '../../ui/panel.js';
 
 type Content = TemplateResult | typeof nothing;

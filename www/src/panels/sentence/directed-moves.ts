@@ -5,9 +5,9 @@ import { directingWords } from '../../i18n/directing.js';
 import type { Strings } from '../../i18n/index.js';
 import { namesIn } from '../../i18n/named.js';
 import type { DirectedMove } from '../../model/directed-move.js';
-import type * as Directing from '../../state/directing.js';
 import { loadModule } from '../../state/failure.js';
-import { isSiteSandbox } from '../../state/stepping.js';
+import type * as Directing from '../../state/moves/directing.js';
+import { isSiteSandbox } from '../../state/moves/stepping.js';
 import type { PanelContext } from '../../ui/panel.js';
 import { dispatch } from '../../ui/view.js';
 
@@ -58,6 +58,6 @@ export class DirectedMoves {
   }
 
   async #load(): Promise<void> {
-    this.#module.value = await loadModule(import('../../state/directing.js'));
+    this.#module.value = await loadModule(import('../../state/moves/directing.js'));
   }
 }

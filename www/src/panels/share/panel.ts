@@ -1,9 +1,9 @@
 import { type Cluster, EXPORT_FORMATS, type ExportFormat } from '../../engine.js';
 import type { ShareCommand } from '../../model/commands/share-command.js';
-import { addressOf, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../state/addresses.js';
-import { embedHtml, embedPageUrl } from '../../state/embedding.js';
 import { errorText, loadModule } from '../../state/failure.js';
-import { rulesEverOffOnBranch } from '../../state/modified.js';
+import { rulesEverOffOnBranch } from '../../state/queries/modified.js';
+import { addressOf, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../state/sharing/addresses.js';
+import { embedHtml, embedPageUrl } from '../../state/sharing/embedding.js';
 import type { Mount } from '../../ui/panel.js';
 import { download, dragOut } from '../../util/download.js';
 import { fileName } from '../../util/file-name.js';

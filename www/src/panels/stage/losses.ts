@@ -1,6 +1,6 @@
 import { type EventView, type Frame, KIND_NAMES } from '../../model/index.js';
 import { LOSS_SHOWN_MS, type Loss } from '../../model/stage-facts.js';
-import type { EventSource } from '../../state/quorum-finder.js';
+import type { EventSource } from '../../state/queries/quorum-finder.js';
 
 /** The most events that are searched between two frames. */
 const MAX_EVENTS = 240;

@@ -1,6 +1,6 @@
 import type { Run } from '../../engine/run.js';
 import type { Action, EventView, Frame, Marker, Selection } from '../../model/index.js';
-import { firstRecentEvent } from '../../state/causal-lookup.js';
+import { firstRecentEvent } from '../../state/queries/causal-lookup.js';
 
 type Link = Extract<Selection, { kind: 'link' }>;
 type Acted = Marker & { event: 'acted' };

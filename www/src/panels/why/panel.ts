@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
 import { COMMAND_EVENT, type Command } from '../../model/commands/commands.js';
 import type { EventView, Marker, Selection } from '../../model/index.js';
-import { findCausingEvent } from '../../state/causal-lookup.js';
+import { findCausingEvent } from '../../state/queries/causal-lookup.js';
 import type { RunMount } from '../../ui/panel.js';
 import { chainOf } from './chain.js';
 import { ExplainView } from './explain.js';

@@ -10,7 +10,7 @@ import type { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { buttonsIn } from '../../model/text-form/parser/button-line.js';
 import { mostRows } from '../../panels/stage/voters/room.js';
 import { drawingHost } from '../../shell/figure-frame.js';
-import { canServeFigure } from '../../state/recording-in-figure.js';
+import { canServeFigure } from '../../state/sources/recording-in-figure.js';
 import type { Language } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
 import { asElement } from '../picture/picture-input.js';

@@ -7,7 +7,7 @@ import type { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { type ButtonLine, changeMembership } from '../../model/text-form/parser/button-line.js';
 import { minimumSize } from '../../panels/stage/geometry.js';
 import { drawingHost } from '../../shell/figure-frame.js';
-import { prepareForFigure } from '../../state/recording-in-figure.js';
+import { prepareForFigure } from '../../state/sources/recording-in-figure.js';
 import { runAhead } from '../../state/story/story.js';
 import { widthOf } from '../../ui/figure/letters.js';
 import type { Language } from '../../util/language.js';

@@ -7,12 +7,12 @@ import { MAX_HASH } from '../../engine/formats/link.js';
 import { type Action, type Cluster, STATUS } from '../../engine.js';
 import type { Language } from '../../i18n/index.js';
 import { leaderOf } from '../../model/index.js';
-import { embedPageUrl } from '../../state/embedding.js';
-import { Operator } from '../../state/operator.js';
-import { scenarioNames } from '../../state/scenarios.js';
-import type { Source } from '../../state/source.js';
+import { Operator } from '../../state/moves/operator.js';
+import { UndoStack } from '../../state/runs/undo-stack.js';
+import { embedPageUrl } from '../../state/sharing/embedding.js';
+import { scenarioNames } from '../../state/sources/scenarios.js';
+import type { Source } from '../../state/sources/source.js';
 import { captionMoments } from '../../state/story/story.js';
-import { UndoStack } from '../../state/undo-stack.js';
 
 const HOME = new URL('https://example.org/');
 

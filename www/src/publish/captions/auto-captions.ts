@@ -4,7 +4,7 @@ import type { Cluster } from '../../engine.js';
 import { languageIn, type Strings } from '../../i18n/index.js';
 import type { Words } from '../../model/index.js';
 import { actionsOf, isTooLong, readSavedRun } from '../../state/author-marks.js';
-import { lessonFor } from '../../state/lessons.js';
+import { lessonFor } from '../../state/sources/lessons.js';
 import { captionMoments } from '../../state/story/story.js';
 import { type Annotations, byPosition, type Caption } from './annotations.js';
 import { writeCaptions } from './caption-writer.js';

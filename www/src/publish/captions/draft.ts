@@ -10,7 +10,7 @@ import type { UserMove } from '../../moves/user-move.js';
 import { describeCluster, type Narration, narrate } from '../../narration/moves/narrate.js';
 import type { Topic as NarrationTopic, Sentence } from '../../narration/moves/sentences.js';
 import { type Names, Situation } from '../../narration/moves/situation.js';
-import { TRAFFIC_CLIENT } from '../../state/operator.js';
+import { TRAFFIC_CLIENT } from '../../state/moves/operator.js';
 import type { Caption } from './annotations.js';
 import { CAPTION_WORDS } from './caption-strings.js';
 import { POST_WORDS, type PostWords } from './post-strings.js';

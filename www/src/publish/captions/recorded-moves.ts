@@ -5,7 +5,7 @@ import type { RecordedMove } from '../../model/directed-move.js';
 import { eventsOfStep } from '../../model/events/step-events.js';
 import { directedMoves } from '../../moves/staging/recorded.js';
 import type { UserMove } from '../../narration/moves/narrate.js';
-import { TRAFFIC_CLIENT } from '../../state/operator.js';
+import { TRAFFIC_CLIENT } from '../../state/moves/operator.js';
 
 /** A directed move stands for all the actions between its notes. */
 export type PostMove = UserMove & { directed?: RecordedMove };

@@ -5,7 +5,7 @@ import { withLineEndAdvice } from '../../model/text-form/advice/line-ends.js';
 import { optionsIn } from '../../model/text-form/options.js';
 import { withoutButtons } from '../../model/text-form/parser/buttons.js';
 import { checkLength } from '../../model/text-form/parser/parse.js';
-import { isTextFormInPlace, openSource } from '../../state/source.js';
+import { isTextFormInPlace, openSource } from '../../state/sources/source.js';
 import { type RecordFigureOptions, recordFigure, toDataUrl } from '../record-figure.js';
 import type { Attributes } from './markup.js';
 import { checkOptions, inOptionLine } from './options.js';

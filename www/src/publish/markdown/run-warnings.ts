@@ -10,7 +10,7 @@ import { isSpare } from '../../model/index.js';
 import { leadership } from '../../model/text-form/compiler/trial.js';
 import { optionLines } from '../../model/text-form/parser/option-lines.js';
 import type { Script } from '../../model/text-form/script.js';
-import { linesOf, openSource, type Source } from '../../state/source.js';
+import { linesOf, openSource, type Source } from '../../state/sources/source.js';
 import { runAhead } from '../../state/story/story.js';
 import { type FigureAttributes, readFigure } from '../record-figure.js';
 

@@ -3,7 +3,7 @@
 import { figureOf } from '../../element/attributes.js';
 import { type FigureOptions, showsTitle } from '../../model/figure/figure.js';
 import { MIN_FONT } from '../../panels/stage/spots.js';
-import { prepareForFigure } from '../../state/recording-in-figure.js';
+import { prepareForFigure } from '../../state/sources/recording-in-figure.js';
 import { runAhead } from '../../state/story/story.js';
 import { COLOURS } from '../../ui/figure/palette.js';
 import { HAS_CJK } from '../../ui/figure/text.js';

@@ -10,7 +10,7 @@ import { limitAt, momentAt, placeOf } from '../../model/figure/story.js';
 import { isDefaultTitle } from '../../model/figure/title.js';
 import type { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { matchPosition } from '../../shell/comparison.js';
-import { prepareForFigure } from '../../state/recording-in-figure.js';
+import { prepareForFigure } from '../../state/sources/recording-in-figure.js';
 import { moveTo } from '../../state/story/pacing.js';
 import { pacedRun, runAhead } from '../../state/story/story.js';
 import type { Language } from '../../util/language.js';

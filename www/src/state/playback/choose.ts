@@ -1,6 +1,6 @@
 import { can, type Run } from '../../engine/run.js';
 import type { Story } from '../../model/figure/story.js';
-import { lessonFor } from '../lessons.js';
+import { lessonFor } from '../sources/lessons.js';
 import type { Store } from '../store.js';
 import { runAhead } from '../story/story.js';
 import { FreePlayback } from './free.js';

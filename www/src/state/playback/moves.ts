@@ -9,12 +9,12 @@ import type { MoveRequest } from '../../moves/offer.js';
 import { findScriptKey, makeMove } from '../../moves/play.js';
 import { describeCluster, type Narration, type narrate, type UserMove } from '../../narration/moves/narrate.js';
 import type { Controls } from '../../narration/moves/situation.js';
-import { MAX_SPEED } from '../../player.js';
 import type { Store } from '../store.js';
 import { moveTo, positionOf } from '../story/pacing.js';
 import { pacedRun } from '../story/story.js';
 import { PLANNED_SPEED, planMovePace } from './move-pace.js';
 import { Playback } from './playback.js';
+import { MAX_SPEED } from './player.js';
 
 export { takeOver } from '../../moves/take-over.js';
 export { narrate } from '../../narration/moves/narrate.js';

@@ -1,7 +1,7 @@
 // What the run stack needs from the site's list of recent runs. `www/app/recent-runs` implements it, so no element downloads it.
 
 import type { Run } from '../../engine/run.js';
-import type { Source } from '../source.js';
+import type { Source } from '../sources/source.js';
 import type { StoredSession } from './session.js';
 
 /** A line that stays until the user dismisses it, or until it does not apply. */

@@ -7,13 +7,13 @@ import type { MembershipGoal } from '../../model/sandbox.js';
 import { findTab } from '../../model/tabs.js';
 import type { Mark } from '../author-marks.js';
 import type { AuthorNotes, AuthorState } from '../author-state.js';
-import type { BranchNotes } from '../branches.js';
 import { MAX_BREAKPOINTS } from '../breakpoints.js';
 import { isLoadFailure } from '../failure.js';
-import { findLesson, openSource, type Source } from '../source.js';
+import type { BranchNotes } from '../runs/branches.js';
+import { type BranchStep, type Done, MAX_UNDO, type UndoNotes, type Undone, UndoStack } from '../runs/undo-stack.js';
+import { findLesson, openSource, type Source } from '../sources/source.js';
 import type { Store } from '../store.js';
 import type { StackedRun } from '../ui-state.js';
-import { type BranchStep, type Done, MAX_UNDO, type UndoNotes, type Undone, UndoStack } from '../undo-stack.js';
 import { type Session, type StoredRun, unplayable } from './session.js';
 import { amount, count, objectWith, orNull, scenario, selection, words } from './stored-shapes.js';
 

@@ -5,12 +5,12 @@ import type { Selection } from '../../model/index.js';
 import type { BreakWhen } from '../../model/lab/breakpoints.js';
 import type { Mark } from '../author-marks.js';
 import type { AuthorNotes } from '../author-state.js';
-import type { BranchNotes } from '../branches.js';
 import type { Notes } from '../panel-state.js';
-import type { Source } from '../source.js';
+import type { BranchNotes } from '../runs/branches.js';
+import type { UndoNotes } from '../runs/undo-stack.js';
+import type { Source } from '../sources/source.js';
 import type { Store } from '../store.js';
 import type { StackedRun } from '../ui-state.js';
-import type { UndoNotes } from '../undo-stack.js';
 
 /** A run in its stored form. The recording has the actions, the branches and the current moment. */
 export interface StoredRun {

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { FigureOptions } from '../../model/figure/figure.js';
 import { FROM_LOGS, type Story, startOf } from '../../model/figure/story.js';
-import { openSource } from '../source.js';
+import { openSource } from '../sources/source.js';
 import { runAhead } from './story.js';
 
 const TEXT = 'logs 1 2 | 1 1 1 | 1 2\ntimeout S2 nowait\nwait for vote to arrive\n> S1 refuses.';

@@ -6,8 +6,8 @@ import { hasReached, type Moment, type Story } from '../../model/figure/story.js
 import type { Condition, Scenario } from '../../model/index.js';
 import { type Anchor, type LessonRun, plainText, runKey } from '../../model/lessons/lesson.js';
 import { pageError } from '../../model/reasons.js';
-import { lessonFor, type RunLesson, rememberLesson } from '../lessons.js';
-import { lessonOf, scenarioJson, scenarioNames } from '../scenarios.js';
+import { lessonFor, type RunLesson, rememberLesson } from '../sources/lessons.js';
+import { lessonOf, scenarioJson, scenarioNames } from '../sources/scenarios.js';
 import { moveTo, type PacedRun, positionOf } from './pacing.js';
 import { buildStory, captionMoments, pacedRun, resolveMoment } from './story.js';
 

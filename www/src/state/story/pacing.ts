@@ -1,5 +1,5 @@
 import { hasReached, type Knot, type Position } from '../../model/figure/story.js';
-import type { Playable } from '../../player.js';
+import type { Playable } from '../playback/player.js';
 
 /** A run whose pace can be planned. */
 export interface PacedRun extends Playable {

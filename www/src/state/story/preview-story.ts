@@ -1,7 +1,7 @@
 import { Cluster } from '../../engine.js';
 import type { FigureOptions } from '../../model/figure/figure.js';
 import type { Story } from '../../model/figure/story.js';
-import { lessonFor, rememberLesson } from '../lessons.js';
+import { lessonFor, rememberLesson } from '../sources/lessons.js';
 import { runAhead } from './story.js';
 
 /** Finds the run's story by running a copy of it ahead, so that the run itself records no step. */

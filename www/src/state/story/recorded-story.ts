@@ -1,5 +1,5 @@
 import type { RecordedRun } from '../../model/recorded/recorded-run.js';
-import { rememberLesson } from '../lessons.js';
+import { rememberLesson } from '../sources/lessons.js';
 import { buildStory, pacedRun } from './story.js';
 
 /** Makes the recorded captions the run's story, and leaves the run at its first step. */

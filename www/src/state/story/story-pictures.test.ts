@@ -4,7 +4,7 @@ import { STATUS } from '../../engine.js';
 import type { FigureOptions } from '../../model/figure/figure.js';
 import { momentAt, type Story } from '../../model/figure/story.js';
 import { optionsIn } from '../../model/text-form/options.js';
-import { openSource, type Source } from '../source.js';
+import { openSource, type Source } from '../sources/source.js';
 import { pacedRun, runAhead } from './story.js';
 import { StoryPlayer } from './story-player.js';
 

@@ -16,7 +16,7 @@ import {
 } from '../../model/figure/story.js';
 import { findGivenLogs } from '../../model/logs/given-logs.js';
 import { pageError } from '../../model/reasons.js';
-import { lessonFor } from '../lessons.js';
+import { lessonFor } from '../sources/lessons.js';
 import { moveTo, type PacedRun, planPace, positionOf } from './pacing.js';
 import { markOutdatedSteps, pickPreviewMoment } from './story-pictures.js';
 

@@ -1,8 +1,8 @@
 import { Cluster } from '../../engine.js';
 import type { RuleName, RuleView } from '../../model/index.js';
 import type { TakeCommand } from '../../model/lab/found-run.js';
-import { addressWith, copyAddress } from '../../state/addresses.js';
-import { beginsModified } from '../../state/modified.js';
+import { beginsModified } from '../../state/queries/modified.js';
+import { addressWith, copyAddress } from '../../state/sharing/addresses.js';
 import { download } from '../../util/download.js';
 import { fileName } from '../../util/file-name.js';
 import type { PanelContext } from '../panel.js';

@@ -15,7 +15,7 @@ import { PANELS } from '../../../shell/lazy-panels.js';
 import type { FrameProps, Kit, Look } from '../../../shell/look.js';
 import { Playground, type PlaygroundOptions } from '../../../shell/playground.js';
 import type { PanelSet } from '../../../shell/registry.js';
-import type { Source } from '../../../state/source.js';
+import type { Source } from '../../../state/sources/source.js';
 import type { Store } from '../../../state/store.js';
 import { Workbench } from '../../../state/workbench.js';
 import type { Mount, PanelContext } from '../../../ui/panel.js';

@@ -1,7 +1,7 @@
 import { batch, computed, effect, signal } from '@preact/signals-core';
 import type { Run } from '../../../engine/run.js';
 import { hasReached, type Position, placeOf } from '../../../model/figure/story.js';
-import type { Source } from '../../../state/source.js';
+import type { Source } from '../../../state/sources/source.js';
 import type { Store } from '../../../state/store.js';
 import { moveTo } from '../../../state/story/pacing.js';
 import { buildStory, pacedRun } from '../../../state/story/story.js';

@@ -1,7 +1,7 @@
 import { closestName } from '../../../engine/spelling.js';
 import { pageError } from '../../../model/reasons.js';
-import { download } from '../../../state/download.js';
 import { loadModule } from '../../../state/failure.js';
+import { download } from '../../../state/sources/download.js';
 import { readText } from '../../../util/decode.js';
 import { type Challenge, checkedChallenge } from '../../challenge/index.js';
 

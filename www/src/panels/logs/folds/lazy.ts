@@ -1,6 +1,6 @@
 import type { Strings } from '../../../i18n/index.js';
 import { errorText, loadModule } from '../../../state/failure.js';
-import { isFreePlay } from '../../../state/free-play.js';
+import { isFreePlay } from '../../../state/queries/free-play.js';
 import type { PanelContext } from '../../../ui/panel.js';
 import type { FoldingOf } from '../panel.js';
 

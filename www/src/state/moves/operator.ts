@@ -1,0 +1,84 @@
+import { type Cluster, MEMBER, ROLE } from '../../engine.js';
+import { isRuleOn } from '../../model/cluster/majority.js';
+import { type Action, type Frame, leaderOf } from '../../model/index.js';
+import type { MembershipGoal } from '../../model/sandbox.js';
+
+/** Simulated time between two requests of the automatic client. */
+const TRAFFIC_EVERY_MS = 150;
+/** Simulated time between two attempts at the next step of a membership change. */
+const RETRY_MS = 60;
+export const TRAFFIC_CLIENT = 'auto';
+
+/**
+ * Automates what an operator and a client would do by hand: membership changes and a stream of requests. Its requests
+ * are recorded like any other action. It acts only at the end of the branch, because an action at an earlier step would
+ * fork the run.
+ */
+export class Operator {
+  #trafficAtMs = 0;
+  #requests = 0;
+  #retryAtMs = 0;
+  readonly #maySkipLearner: () => boolean;
+
+  /** If `maySkipLearner`, a new server joins as a voter while the rule `catchUpBeforeVote` is off. */
+  constructor(maySkipLearner: () => boolean = () => false) {
+    this.#maySkipLearner = maySkipLearner;
+  }
+
+  /** Makes the requests that are due. Returns the goal, or `null` once it has been reached. */
+  act(cluster: Cluster, traffic: boolean, goal: MembershipGoal | null): MembershipGoal | null {
+    const { step, headStep, timeMs } = cluster.frame().header;
+    if (step < headStep) return goal;
+    if (traffic && isDue(timeMs, this.#trafficAtMs, TRAFFIC_EVERY_MS)) {
+      this.#trafficAtMs = timeMs + TRAFFIC_EVERY_MS;
+      const client = cluster.client(TRAFFIC_CLIENT);
+      if (++this.#requests % 3 === 0) client.get('x');
+      else client.put('x', String(this.#requests));
+    }
+    if (!goal || isReached(cluster.frame(), goal)) return null;
+    const next = isDue(timeMs, this.#retryAtMs, RETRY_MS) && nextChange(cluster, goal, this.#maySkipLearner());
+    if (next) {
+      this.#retryAtMs = timeMs + RETRY_MS;
+      // Address the latest leader. One that does not know it is deposed would accept the change and never commit it.
+      const frame = cluster.frame();
+      const hasRival = frame.servers.filter(({ role }) => role === ROLE.leader).length > 1;
+      const leader = leaderOf(frame);
+      cluster.act(hasRival && leader ? { ...next, server: leader.id } : next);
+    }
+    return goal;
+  }
+}
+
+/** A deadline more than one period ahead was set on another branch, so it also counts as due. */
+const isDue = (nowMs: number, dueMs: number, periodMs: number): boolean => nowMs >= dueMs || nowMs < dueMs - periodMs;
+
+/** A joint change counts as reached once it has begun, because the leader finishes it by itself. */
+function isReached(frame: Frame, { voters, joint }: MembershipGoal): boolean {
+  return frame.servers.every(({ id, member }) =>
+    voters.includes(id) ? member & MEMBER.voter : !joint || !(member & MEMBER.voter),
+  );
+}
+
+function nextChange(
+  cluster: Cluster,
+  { voters, joint }: MembershipGoal,
+  maySkipLearner: boolean,
+): Extract<Action, { type: 'changeMembership' }> | null {
+  const frame = cluster.frame();
+  const leader = leaderOf(frame);
+  if (!leader || frame.header.joint) return null;
+  // The leader refuses a change until it has committed an entry of its term and the previous change.
+  const { entries } = cluster.log(leader.id, leader.commitIndex + 1);
+  if (entries.some(({ kind }) => kind !== 'command')) return null;
+  const joining = frame.servers.filter(({ id, member }) => voters.includes(id) && !(member & MEMBER.voter));
+  const outsider = joining.find(({ member }) => member === 0);
+  const catchesUp = !maySkipLearner || isRuleOn(cluster, 'catchUpBeforeVote');
+  if (outsider && catchesUp) return { type: 'changeMembership', addLearner: outsider.id };
+  const ready = joining.filter(
+    ({ id }) => !catchesUp || frame.progress(leader.id, id).matchIndex >= leader.commitIndex,
+  );
+  if (!joint) return ready[0] ? { type: 'changeMembership', addVoter: ready[0].id } : null;
+  if (ready.length < joining.length) return null;
+  const learners = frame.servers.filter(({ id, member }) => member & MEMBER.learner && !voters.includes(id));
+  return { type: 'changeMembership', voters: [...voters], learners: learners.map(({ id }) => id) };
+}

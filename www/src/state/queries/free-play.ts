@@ -1,0 +1,12 @@
+import { can } from '../../engine/run.js';
+import { hasCaptions } from '../moves/last-move.js';
+import { isSiteSandbox } from '../moves/stepping.js';
+import type { Store } from '../store.js';
+
+/** A run in the site's Sandbox without captions. Captions point at entries, clients and places, so their runs are drawn as in the lessons. */
+export const isFreePlay = ({ store, isCompact }: { store: Store; isCompact: boolean }): boolean =>
+  !isCompact && isSiteSandbox(store) && can(store.run, 'cluster') && !hasCaptions(store.summary.scenario);
+
+/** Whether Add server skips the learner. */
+export const addsVoterAtOnce = (store: Store): boolean =>
+  isSiteSandbox(store) && store.summary.rules.some(({ name, on }) => !on && name === 'catchUpBeforeVote');

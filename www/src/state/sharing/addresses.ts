@@ -1,0 +1,54 @@
+import { MAX_HASH } from '../../engine/formats/link.js';
+import type { Cluster } from '../../engine.js';
+import type { PanelStrings } from '../../i18n/index.js';
+import { displayOf, withDisplayLink } from '../../model/figure/display.js';
+import { selectionText } from '../../model/selection.js';
+import { copyText } from '../../util/clipboard.js';
+import { rulesEverOff } from '../queries/modified.js';
+import type { Store } from '../store.js';
+
+/** Some programs cut longer links off. */
+export const LONG_LINK = 2_048;
+/** Longer links are refused when they are opened. */
+export const MAX_LINK = MAX_HASH;
+
+/** Marks the link of a modified run, for people who read the link without opening it. */
+const MODIFIED = 'modified-raft';
+
+/** The URL of a run at its current moment, including the selection. */
+export async function addressOf(cluster: Cluster, { workbench, state }: Store): Promise<string> {
+  const link = withDisplayLink(await workbench.branches.link(cluster), displayOf(cluster));
+  const selected = state.selection ? `&select=${selectionText(state.selection)}` : '';
+  return addressWith(`${link}${selected}`, rulesEverOff(cluster).length > 0, state.home);
+}
+
+/**
+ * Builds the full URL for a link's hash. If there is no home page, returns just the hash, which the `src` attribute
+ * accepts.
+ */
+export function addressWith(link: string, isModified: boolean, home: URL | null): string {
+  const hash = isModified ? `${link}&${MODIFIED}` : link;
+  if (!home) return hash;
+  const isHere =
+    home.origin === location.origin &&
+    [home, new URL('.', home)].some(({ pathname }) => pathname === location.pathname);
+  return new URL(hash, isHere ? location.href : home).href;
+}
+
+/** Copies a link and resolves to a notice. Throws if it is too long or cannot be copied. Call it before any `await`. */
+export async function copyAddress(address: string | Promise<string>, t: PanelStrings, store: Store): Promise<string> {
+  const checked = Promise.resolve(address).then((link) => {
+    if (link.length > MAX_LINK) throw new Error(t.share.linkTooLong(link.length, MAX_LINK));
+    return link;
+  });
+  await copy(checked, t, store);
+  const { length } = await checked;
+  return length > LONG_LINK ? t.share.copiedLong(length) : t.linkCopied;
+}
+
+/** If the clipboard refuses the text, shows it and throws. Call it before any `await`. */
+export async function copy(text: string | Promise<string>, t: PanelStrings, store: Store): Promise<void> {
+  if (await copyText(text)) return;
+  store.set({ uncopied: await text });
+  throw new Error(t.share.noClipboard);
+}

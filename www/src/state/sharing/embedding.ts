@@ -1,0 +1,28 @@
+import { MAX_HASH } from '../../engine/formats/link.js';
+
+/** HTML that embeds the element. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
+export function embedHtml(src: string, controls: 'full' | 'mini', home: URL | null): string {
+  const script = scriptUrl(home);
+  const shown = controls === 'full' ? 'controls' : 'show="ring logs caption"';
+  return `<script data-cfasync="false" type="module" src="${escapeAttribute(script)}"></script>\n<raft-playground src="${escapeAttribute(src)}" ${shown}></raft-playground>`;
+}
+
+/**
+ * The URL of the element's script. It is not taken from `import.meta.url`, because in someone else's bundle that is a
+ * path inside their build.
+ */
+function scriptUrl(home: URL | null): string {
+  if (home) return new URL('raft-playground.js', home).href;
+  const own = [...document.scripts].find(({ src }) => /^https?:.*\/raft-playground\.js($|\?)/.test(src));
+  return own?.src ?? 'raft-playground.js';
+}
+
+/** The Embed page of the site at `home`, which captions the run of a link (`#v1:…`), or says that it is too long. */
+export function embedPageUrl(link: string, home: URL, runId?: string): string {
+  const hash = link.length > MAX_HASH ? '#captions=auto' : `${link}&captions=auto${runId ? `&run=${runId}` : ''}`;
+  return new URL(`embed-builder.html${hash}`, home).href;
+}
+
+export function escapeAttribute(text: string): string {
+  return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+}

@@ -1,0 +1,49 @@
+import { parseJsonc } from '../../util/json.js';
+
+const TRACE_FORMAT = 'raft-playground-trace';
+
+export type FileKind = 'recording' | 'recordedRun' | 'scenario' | 'trace' | 'history';
+
+/** What a file contains, or why it cannot be opened. */
+export type Detected = { is: FileKind | 'textForm' | 'foreign' | 'emptyFile' } | { is: 'notJson'; why: string };
+
+/** Traces and histories can be very long, so they are recognized by this many characters and parsed in the worker. */
+const HEAD_LENGTH = 64 << 10;
+const TRACE_START = new RegExp(`^\\s*\\{\\s*"format"\\s*:\\s*"${TRACE_FORMAT}"`);
+const RUN_FORMAT = /"format"\s*:\s*"raft-playground-run"/;
+const JSON_START = /^\s*(\/[/*]|(\[\s*)?\{\s*["/])/;
+/** A field of Jepsen's JSON, or the header or an operation of `history-jsonl`. */
+const JSON_HISTORY = /["/:]process"\s*:|"type"\s*:\s*"history"|"call"\s*:\s*\d/;
+/** Line starts that are typical of the text form. */
+const TEXT_FORM = /^\s*(>|(servers|scenario|elect|timeout|write|read|partition|isolate|crash|rule|wait)\s)/im;
+/** Syntax that only JSON and histories have. */
+const NOT_TEXT_FORM = /^\s*([[{(]|\/\*)|:invoke/m;
+
+/** Whether a text is meant as a recorded run, even if it is too damaged to be parsed. */
+export const isRecordedRun = (text: string): boolean => /^\s*\{/.test(text) && RUN_FORMAT.test(text);
+
+/** Detects the kind of a file by its content. Text that is neither JSON nor the text form is taken for a history. */
+export function detectKind(name: string, text: string): Detected {
+  if (text.trim() === '') return { is: 'emptyFile' };
+  const head = text.slice(0, HEAD_LENGTH);
+  if (TRACE_START.test(head)) return { is: 'trace' };
+  if (isRecordedRun(text)) return { is: 'recordedRun' };
+  if ((/\.raft$/i.test(name) || TEXT_FORM.test(head)) && !NOT_TEXT_FORM.test(head)) return { is: 'textForm' };
+  const isJson = JSON_START.test(head) || (/\.jsonc?$/i.test(name) && !head.includes(':invoke'));
+  if (!isJson || JSON_HISTORY.test(head)) return { is: 'history' };
+  try {
+    return { is: kindOf(parseJsonc(text)) ?? 'foreign' };
+  } catch (error) {
+    return { is: 'notJson', why: (error as Error).message };
+  }
+}
+
+/** The kind of a JSON document, by its required fields. `null` if it is not one of the playground's formats. */
+export function kindOf(document: unknown): FileKind | null {
+  if (typeof document !== 'object' || document === null) return null;
+  const { format, branches, scenario, script, cluster, title } = document as Record<string, unknown>;
+  if (format === TRACE_FORMAT) return 'trace';
+  if (Array.isArray(branches) && typeof scenario === 'object') return 'recording';
+  if (Array.isArray(script) || (typeof cluster === 'object' && title !== undefined)) return 'scenario';
+  return null;
+}
