@@ -119,7 +119,7 @@ const IGNORED_BY_DEBUGGER = either(
   /node_modules|\/generated\//,
   anyModule(
     'devtools/async-stack',
-    'devtools/rust-value',
+    'devtools/debug-engine/rust-value',
     ...readdirSync(at('www/src/devtools/reader')).map((file) => `devtools/reader/${file.replace(/\.ts$/, '')}`),
   ),
 );

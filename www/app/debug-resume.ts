@@ -1,6 +1,6 @@
 // Switches "Stop at Rust breakpoints" on again, on the page that follows one which had it on.
 
-import { resumeDebugRun } from '../src/devtools/debug-run.js';
+import { resumeDebugRun } from '../src/devtools/debug-engine/debug-run.js';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import type { Store } from '../src/state/store.js';
 

@@ -1,7 +1,7 @@
 // The console API, for a `<raft-playground>` or a headless cluster.
 
 import { createConsole, type RaftConsole } from './devtools/console.js';
-import { setDebugWasm } from './devtools/debug-module.js';
+import { setDebugWasm } from './devtools/debug-engine/debug-module.js';
 import { installFormatter } from './devtools/formatter.js';
 import { type DebugTarget, headless } from './devtools/target.js';
 import * as is from './engine/arguments.js';
@@ -9,9 +9,9 @@ import { Cluster, RaftError } from './engine.js';
 
 export type { BreakOn } from './devtools/break-on.js';
 export type { NextChangeOptions, RaftConsole } from './devtools/console.js';
-export type { NodeInput } from './devtools/handler-calls.js';
+export type { NodeInput } from './devtools/debug-engine/handler-calls.js';
+export type { NodeVariables, StepIntoOptions, SteppedInto } from './devtools/debug-engine/step-into.js';
 export type { ConsoleServer, WithServers } from './devtools/servers.js';
-export type { NodeVariables, StepIntoOptions, SteppedInto } from './devtools/step-into.js';
 export type { Change, ClusterState, InFlightMessage, LogEntry, RaftEvent, ServerState } from './devtools/values.js';
 export type { SourceLine } from './model/algorithm/source.js';
 

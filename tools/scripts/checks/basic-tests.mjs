@@ -6,14 +6,14 @@ export const BASIC_CRATE = 'raft-core';
 
 /** The quick tests of these files. */
 export const BASIC_UNIT_TESTS = [
-  'src/devtools.test.ts',
-  'src/devtools/deciding-event.test.ts',
-  'src/devtools/deciding-visit.test.ts',
+  'src/devtools/devtools.test.ts',
+  'src/devtools/debug-engine/deciding-event.test.ts',
+  'src/devtools/debug-engine/deciding-visit.test.ts',
   'src/devtools/driver.test.ts',
   'src/devtools/guesses.test.ts',
-  'src/devtools/repeat-moves.test.ts',
-  'src/devtools/shadow.test.ts',
-  'src/devtools/trace-lines.test.ts',
+  'src/devtools/debug-engine/repeat-moves.test.ts',
+  'src/devtools/debug-engine/shadow.test.ts',
+  'src/devtools/debug-engine/trace-lines.test.ts',
   'src/engine/engine.test.ts',
   'src/engine/baseline-run.test.ts',
   'src/engine/formats/export.test.ts',

@@ -12,7 +12,7 @@ import type { Breakpoints } from '../state/breakpoints.js';
 import { stepToChange } from '../state/moves/next-change.js';
 import type { Store } from '../state/store.js';
 import { warnIfFailed } from './advice.js';
-import { warnIfLong } from './debug-run.js';
+import { warnIfLong } from './debug-engine/debug-run.js';
 import { isManual } from './manual-delivery.js';
 import type { DebugTarget } from './target.js';
 

@@ -41,7 +41,7 @@ export async function debug(store: Store, run: Cluster, shown: BranchStep, targe
   if (!isAt(shown.step)) return cancel();
   if (store.storyPlayer) store.storyPlayer.hasBegun = true;
   advise(t.debugLoading);
-  const { prepareDebugThis } = await loadModule(import('../devtools/debug-this.js'));
+  const { prepareDebugThis } = await loadModule(import('../devtools/debug-engine/debug-this.js'));
   if (!isAt(shown.step)) return cancel();
   const prepared = await prepareDebugThis(run, target);
   if (!isAt(shown.step)) return cancel();

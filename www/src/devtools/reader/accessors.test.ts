@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { Cluster, type EventView } from '../../engine.js';
-import { steppedInput, steppedNode, withDebugger } from '../paused-step.js';
-import { prepareStep, replayStep } from '../prepare-step.js';
+import { steppedInput, steppedNode, withDebugger } from '../debug-engine/paused-step.js';
+import { prepareStep, replayStep } from '../debug-engine/prepare-step.js';
 
 /** Evaluates an expression before each line of a function, in the cluster's last step. */
 async function evaluateIn(cluster: Cluster, method: string, expression: string) {

@@ -1,6 +1,6 @@
 // The methods of Rust that a debugger's expressions can call. They only read the values of the pause.
 
-import { createStruct, type Fields, kindOf, OPTION, typeNameOf, type Value } from '../rust-value.js';
+import { createStruct, type Fields, kindOf, OPTION, typeNameOf, type Value } from '../debug-engine/rust-value.js';
 
 /** The prototype of a list. It is an array itself, so the constructor of a list is still `Array`. */
 export const LIST: Value[] = withMethods([], {

@@ -1,6 +1,6 @@
 // Turns the bytes of a Rust value into a JavaScript value. It only reads memory.
 
-import { createStruct, type Fields, kindOf, typeNameOf, type Value } from '../rust-value.js';
+import { createStruct, type Fields, kindOf, typeNameOf, type Value } from '../debug-engine/rust-value.js';
 import { partialList, readOnly } from './live-values.js';
 import type { Layout } from './table.js';
 

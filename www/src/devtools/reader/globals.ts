@@ -1,6 +1,6 @@
 // Hover, watches and the conditions of breakpoints evaluate JavaScript, which finds a Rust name only if it is a global.
 
-import { OPTION } from '../rust-value.js';
+import { OPTION } from '../debug-engine/rust-value.js';
 import type { Frames } from './frames.js';
 
 /** Runs `work` while each name of a variable, `Some` and `None` are globals. A global that cannot be redefined keeps its meaning. */

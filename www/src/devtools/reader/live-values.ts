@@ -1,6 +1,6 @@
 // Values for a debugger's expressions, which must be true or fail.
 
-import { type Fields, kindOf, type Value } from '../rust-value.js';
+import { type Fields, kindOf, type Value } from '../debug-engine/rust-value.js';
 import { LIST } from './accessors.js';
 
 const isPosition = (key: string | symbol): key is string => typeof key === 'string' && /^\d+$/.test(key);

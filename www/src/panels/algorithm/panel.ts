@@ -75,7 +75,7 @@ export const mount: Mount = async (context) => {
     const { confirmDebugger } = await loadModule(import('../../devtools/probe.js'));
     if (on && !confirmDebugger()) return t.debugRunNeedsTools;
     if (on) store.say(t.debugLoading);
-    const { setDebugRun } = await loadModule(import('../../devtools/debug-run.js'));
+    const { setDebugRun } = await loadModule(import('../../devtools/debug-engine/debug-run.js'));
     await setDebugRun(store.workbench.breakpoints, on, store);
     return '';
   }

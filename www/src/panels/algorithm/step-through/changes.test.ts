@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createStruct, type Fields } from '../../../devtools/rust-value.js';
+import { createStruct, type Fields } from '../../../devtools/debug-engine/rust-value.js';
 import { changesBetween, isWithin, preview } from './changes.js';
 
 const struct = (name: string, fields: Fields) => Object.assign(createStruct(name), fields);

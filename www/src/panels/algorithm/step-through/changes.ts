@@ -1,6 +1,6 @@
 // The values of a traced line as text, and how they differ from those of an earlier line.
 
-import { type Fields, typeNameOf, type Value } from '../../../devtools/rust-value.js';
+import { type Fields, typeNameOf, type Value } from '../../../devtools/debug-engine/rust-value.js';
 
 /** A variable, or a part of one, that differs. `undefined`: it does not exist on that side. */
 export interface Change {

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { traceLines } from '../../../devtools/trace-lines.js';
+import { traceLines } from '../../../devtools/debug-engine/trace-lines.js';
 import { Cluster } from '../../../engine.js';
 import { explainEvent, explainStep } from '../../../model/algorithm/explain.js';
 import { sourceOf } from '../../../model/algorithm/source.js';

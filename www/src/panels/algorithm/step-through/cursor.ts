@@ -1,4 +1,4 @@
-import type { LineTrace, TracedLine } from '../../../devtools/trace-lines.js';
+import type { LineTrace, TracedLine } from '../../../devtools/debug-engine/trace-lines.js';
 import { sourceOf } from '../../../model/algorithm/source.js';
 import type { Applied } from '../../../model/algorithm/types.js';
 import { type Change, changesBetween, type Part } from './changes.js';

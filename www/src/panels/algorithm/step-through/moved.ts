@@ -1,6 +1,6 @@
 // A variable stays in scope after its value has moved, and may then point to freed memory. DWARF does not record moves.
 
-import type { LineTrace, TracedLine } from '../../../devtools/trace-lines.js';
+import type { LineTrace, TracedLine } from '../../../devtools/debug-engine/trace-lines.js';
 import { changesBetween } from './changes.js';
 import { declares, functionAround } from './source-text.js';
 

@@ -1,6 +1,6 @@
 // The moves of a debugger, on the lines of a trace. Each returns an index of `lines`, or -1 if the move is impossible.
 
-import type { TracedLine } from '../../../devtools/trace-lines.js';
+import type { TracedLine } from '../../../devtools/debug-engine/trace-lines.js';
 import type { SourceLine } from '../../../model/algorithm/source.js';
 
 type Lines = readonly Omit<TracedLine, 'values' | 'name' | 'owners'>[];

@@ -1,6 +1,6 @@
 // What Step through reads from the text of raft-core, which rustfmt has formatted.
 
-import type { Fields, Value } from '../../../devtools/rust-value.js';
+import type { Fields, Value } from '../../../devtools/debug-engine/rust-value.js';
 import { isCompound, type Part } from './changes.js';
 
 /** The function that contains a line. Lines count from 1. */

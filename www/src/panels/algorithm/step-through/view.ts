@@ -1,5 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import type { LineTrace } from '../../../devtools/trace-lines.js';
+import type { LineTrace } from '../../../devtools/debug-engine/trace-lines.js';
 import { sourceOf } from '../../../model/algorithm/source.js';
 import type { Applied, Explanation } from '../../../model/algorithm/types.js';
 import { adopt } from '../../../ui/sheet.js';

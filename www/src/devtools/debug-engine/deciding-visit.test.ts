@@ -5,16 +5,16 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { type Debugger, Session } from 'node:inspector';
 import { SourceMap, type SourceMapping } from 'node:module';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { attach } from '../devtools.js';
-import { Cluster, type EventView } from '../engine.js';
-import type { Place } from '../model/algorithm/anchors.js';
-import { eventOfRule, explainEvent, explainStep } from '../model/algorithm/explain.js';
-import { sourceOf } from '../model/algorithm/source.js';
+import { attach } from '../../devtools.js';
+import { Cluster, type EventView } from '../../engine.js';
+import type { Place } from '../../model/algorithm/anchors.js';
+import { eventOfRule, explainEvent, explainStep } from '../../model/algorithm/explain.js';
+import { sourceOf } from '../../model/algorithm/source.js';
 import { prepareDebugThis } from './debug-this.js';
 import { stepInto } from './step-into.js';
 
 const tags = ['full'];
-const SCENARIOS = new URL('../../../scenarios/', import.meta.url);
+const SCENARIOS = new URL('../../../../scenarios/', import.meta.url);
 /** The code before the `nop` at which the debugger stops: `global.get`, `if` and `call`. */
 const STOP_BYTES = 6;
 
@@ -39,7 +39,7 @@ function silenceConsole() {
 function attachDebugger() {
   silenceConsole();
   const map = new SourceMap(
-    JSON.parse(readFileSync(new URL('../generated/raft_debug_bg.wasm.map', import.meta.url), 'utf8')),
+    JSON.parse(readFileSync(new URL('../../generated/raft_debug_bg.wasm.map', import.meta.url), 'utf8')),
   );
   const entryAt = (offset: number) => map.findEntry(0, offset) as SourceMapping;
   const session = new Session();

@@ -1,8 +1,8 @@
 // Staging moves with breakpoints in Rust. e2e/devtools/debug-hits.spec.ts has the page and a real debugger.
 
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { attach } from '../devtools.js';
-import { Cluster, type ClusterConfig } from '../engine.js';
+import { attach } from '../../devtools.js';
+import { Cluster, type ClusterConfig } from '../../engine.js';
 import { Shadow } from './shadow.js';
 
 const warnings: string[] = [];

@@ -1,12 +1,12 @@
 // Sets up an instance of the debug engine directly before the step of an event. The run itself is only read.
 
-import { replay } from '../engine/formats/replay.js';
-import { arriving } from '../engine/loading/load.js';
-import { type EventView, RaftError } from '../engine.js';
-import type { Glue, Simulation } from '../generated/glue.js';
+import { replay } from '../../engine/formats/replay.js';
+import { arriving } from '../../engine/loading/load.js';
+import { type EventView, RaftError } from '../../engine.js';
+import type { Glue, Simulation } from '../../generated/glue.js';
+import type { Frames, ReaderOptions } from '../reader/frames.js';
 import { type DebugModules, debugModules } from './debug-module.js';
 import { callOf, type HandlerCall, parseCalls } from './handler-calls.js';
-import type { Frames, ReaderOptions } from './reader/frames.js';
 
 /** The exports of raft-wasm/src/engine/debug/mod.rs, and the globals of instrument.rs and refresh.rs in tools/xtask. */
 export interface DebugGlue extends Pick<Glue, 'Replaying'> {
@@ -78,7 +78,7 @@ export async function replayStep(recording: string, event: Pick<EventView, 'id' 
 }
 
 async function instantiate(module: WebAssembly.Module, hooks?: object): Promise<DebugGlue> {
-  const { createGlue } = await arriving(import('../generated/debug-glue.js'));
+  const { createGlue } = await arriving(import('../../generated/debug-glue.js'));
   return (await createGlue(module, hooks)) as DebugGlue;
 }
 
@@ -89,7 +89,7 @@ export async function prepareStep(
 ): Promise<PreparedStep> {
   const call = callOf(calls, event);
   // Every visitor of the site downloads the console API, but only a debugged step needs the reader.
-  const { Frames } = await arriving(import('./reader/frames.js'));
+  const { Frames } = await arriving(import('../reader/frames.js'));
   const frames = modules.variables && new Frames(modules.variables, options);
   const hooks = { ...frames?.imports, pause: options.beforeHandler(call) };
   if (options.afterHandler) Object.assign(hooks, { handled: options.afterHandler });

@@ -1,6 +1,6 @@
 // Reads and writes the custom sections that point a debugger to the source of a wasm module.
 
-import { readLeb128, unsignedLeb128 } from '../util/leb128.js';
+import { readLeb128, unsignedLeb128 } from '../../util/leb128.js';
 
 const MAP_SECTION = 'sourceMappingURL';
 const HEADER_BYTES = 8;

@@ -2,16 +2,16 @@
 //
 // The page keeps its own engine, because seeking and drawing also run code of raft-core and would hit breakpoints.
 
-import { isErrorShape } from '../engine/error.js';
-import { arriving } from '../engine/loading/load.js';
-import { type Action, type Cluster, type EventView, RaftError } from '../engine.js';
-import type { Simulation } from '../generated/glue.js';
+import { isErrorShape } from '../../engine/error.js';
+import { arriving } from '../../engine/loading/load.js';
+import { type Action, type Cluster, type EventView, RaftError } from '../../engine.js';
+import type { Simulation } from '../../generated/glue.js';
+import type { Frames } from '../reader/frames.js';
+import { describeEvent } from '../values.js';
 import { debugModules } from './debug-module.js';
 import { type HandlerCall, parseCalls } from './handler-calls.js';
 import { withDebugger } from './paused-step.js';
 import { copyMemory, type DebugGlue } from './prepare-step.js';
-import type { Frames } from './reader/frames.js';
-import { describeEvent } from './values.js';
 
 export class Shadow {
   /** It has no source map, so it hits no breakpoint. It seeks, records actions, and tries each step first. */
@@ -38,7 +38,7 @@ export class Shadow {
   static async create(): Promise<Shadow> {
     const { mapped, unmapped, variables } = await debugModules();
     const [{ createGlue }, { Frames }] = await arriving(
-      Promise.all([import('../generated/debug-glue.js'), import('./reader/frames.js')]),
+      Promise.all([import('../../generated/debug-glue.js'), import('../reader/frames.js')]),
     );
     const frames = variables && new Frames(variables, { isLive: true });
     const [replayer, engine] = await Promise.all([createGlue(unmapped), createGlue(mapped, frames?.imports)]);

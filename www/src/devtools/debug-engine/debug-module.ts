@@ -1,9 +1,9 @@
 // Downloads the debug build of the engine.
 
-import { RaftError } from '../engine/error.js';
-import { loadFailure, readFile } from '../engine/loading/load.js';
-import { engineError } from '../engine/reasons.js';
-import { type VariableTable, variableTable } from './reader/table.js';
+import { RaftError } from '../../engine/error.js';
+import { loadFailure, readFile } from '../../engine/loading/load.js';
+import { engineError } from '../../engine/reasons.js';
+import { type VariableTable, variableTable } from '../reader/table.js';
 import { splitDebugSections, withSourceMap } from './wasm-sections.js';
 
 /** The same code twice. A debugger sets breakpoints only in the module that has a source map. */
@@ -39,7 +39,7 @@ async function download(): Promise<DebugModules> {
   try {
     url =
       address === undefined
-        ? new URL('../generated/raft_debug_bg.wasm', import.meta.url)
+        ? new URL('../../generated/raft_debug_bg.wasm', import.meta.url)
         : new URL(address, globalThis.location?.href ?? 'file:///');
     const response = await openPresent(url);
     return await compile(response, response.url || url.href);

@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Cluster, type EventKind, type EventView } from '../engine.js';
+import { Cluster, type EventKind, type EventView } from '../../engine.js';
+import { Frames } from '../reader/frames.js';
+import { withRustGlobals } from '../reader/globals.js';
 import { debugModules } from './debug-module.js';
 import { prepareStep, replayStep } from './prepare-step.js';
-import { Frames } from './reader/frames.js';
-import { withRustGlobals } from './reader/globals.js';
 import { stepInto } from './step-into.js';
 import { type Fields, traceLines, typeNameOf } from './trace-lines.js';
 
@@ -20,7 +20,7 @@ type Node = Fields & {
 
 async function scenario(name: string): Promise<Cluster> {
   const cluster = await Cluster.fromScenario(
-    readFileSync(new URL(`../../../scenarios/${name}.json`, import.meta.url), 'utf8'),
+    readFileSync(new URL(`../../../../scenarios/${name}.json`, import.meta.url), 'utf8'),
   );
   cluster.runScript({ maxSteps: 600 });
   return cluster;

@@ -1,11 +1,11 @@
 // What a paused debugger can read of the step that the debug engine is executing.
 
-import { RaftError } from '../engine.js';
-import { withAsyncStack } from './async-stack.js';
+import { RaftError } from '../../engine.js';
+import { withAsyncStack } from '../async-stack.js';
+import type { Frames } from '../reader/frames.js';
+import { withRustGlobals } from '../reader/globals.js';
 import type { NodeInput } from './handler-calls.js';
 import type { PreparedStep } from './prepare-step.js';
-import type { Frames } from './reader/frames.js';
-import { withRustGlobals } from './reader/globals.js';
 import type { Fields } from './rust-value.js';
 import type { NodeVariables } from './step-into.js';
 

@@ -1,10 +1,10 @@
 // `raft.debugRun`, and the switch of the Algorithm panel.
 
-import type { Breakpoints, RepeatStep } from '../state/breakpoints.js';
-import { errorText } from '../state/failure.js';
-import type { Store } from '../state/store.js';
+import type { Breakpoints, RepeatStep } from '../../state/breakpoints.js';
+import { errorText } from '../../state/failure.js';
+import type { Store } from '../../state/store.js';
+import { isFirefox } from '../probe.js';
 import { isPaused, warnIfPaused } from './paused-step.js';
-import { isFirefox } from './probe.js';
 import { repeatStepsAndMoves } from './repeat-moves.js';
 import { Shadow } from './shadow.js';
 

@@ -1,6 +1,6 @@
 // The calls that one step makes to the handlers of raft-core, and the one at which `stepInto` pauses.
 
-import type { EventView, RpcView } from '../engine.js';
+import type { EventView, RpcView } from '../../engine.js';
 
 /**
  * What a node is handling: a message, a timer, a request of a client or an operator, or the completion of a write or of applying.

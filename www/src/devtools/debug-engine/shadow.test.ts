@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { Cluster, RaftError } from '../engine.js';
-import { Breakpoints } from '../state/breakpoints.js';
+import { Cluster, RaftError } from '../../engine.js';
+import { Breakpoints } from '../../state/breakpoints.js';
 import { Shadow } from './shadow.js';
 
 /** Repeats each step of the cluster, and collects the hashes of both engines. */

@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Cluster, type EventKind } from '../engine.js';
-import { explainEvent } from '../model/algorithm/explain.js';
-import { CORE_EVENTS } from '../model/algorithm/handling.js';
-import { sourceOf } from '../model/algorithm/source.js';
+import { Cluster, type EventKind } from '../../engine.js';
+import { explainEvent } from '../../model/algorithm/explain.js';
+import { CORE_EVENTS } from '../../model/algorithm/handling.js';
+import { sourceOf } from '../../model/algorithm/source.js';
 import { stepInto } from './step-into.js';
 
 const KINDS: EventKind[] = [
@@ -42,7 +42,7 @@ async function* runs(): AsyncGenerator<Cluster> {
   yield rare;
   for (const name of SCENARIOS) {
     using cluster = await Cluster.fromScenario(
-      readFileSync(new URL(`../../../scenarios/${name}.json`, import.meta.url), 'utf8'),
+      readFileSync(new URL(`../../../../scenarios/${name}.json`, import.meta.url), 'utf8'),
     );
     cluster.runScript({ maxSteps: 600 });
     yield cluster;
@@ -67,7 +67,7 @@ test('the pause names each line that the Algorithm panel can show for an event',
         info.mockClear();
         await stepInto(cluster, event.id, { place });
         expect(info.mock.lastCall?.[1], selected.kind).toContain(
-          `Source: ${new URL(`../generated/${file}`, import.meta.url)}:${line}\n`,
+          `Source: ${new URL(`../../generated/${file}`, import.meta.url)}:${line}\n`,
         );
       }
     }

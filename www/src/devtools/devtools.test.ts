@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { attach, type ClusterState, type RaftEvent } from './devtools.js';
-import { Instance } from './engine/loading/instance.js';
-import { Cluster } from './engine.js';
+import { attach, type ClusterState, type RaftEvent } from '../devtools.js';
+import { Instance } from '../engine/loading/instance.js';
+import { Cluster } from '../engine.js';
 
 const info = vi.fn();
 beforeEach(() => void vi.spyOn(console, 'info').mockImplementation(info.mockReset()));
@@ -104,7 +104,7 @@ test('a predicate that throws is reported and stops the run', async () => {
 });
 
 test('stepInto repeats a step of a run that needs the consistency checkers', async () => {
-  const scenario = JSON.parse(readFileSync(new URL('../../scenarios/split-brain.json', import.meta.url), 'utf8'));
+  const scenario = JSON.parse(readFileSync(new URL('../../../scenarios/split-brain.json', import.meta.url), 'utf8'));
   scenario.script.push({ expect: { type: 'history', level: 'linearizable' } });
   const cluster = await Cluster.fromScenario(scenario);
   const raft = attach(cluster);

@@ -1,11 +1,11 @@
 // The event that stands for a step, in "Debug this" and `raft.why()`.
 
-import type { Cluster, EventView } from '../engine.js';
-import { eventOfRule, explainStep } from '../model/algorithm/explain.js';
-import type { Commands } from '../model/commands/commands.js';
-import type { RecordedMove } from '../model/directed-move.js';
-import { isVisibleStep, stateAt } from '../model/events/step-events.js';
-import { directedMoves } from '../moves/staging/recorded.js';
+import type { Cluster, EventView } from '../../engine.js';
+import { eventOfRule, explainStep } from '../../model/algorithm/explain.js';
+import type { Commands } from '../../model/commands/commands.js';
+import type { RecordedMove } from '../../model/directed-move.js';
+import { isVisibleStep, stateAt } from '../../model/events/step-events.js';
+import { directedMoves } from '../../moves/staging/recorded.js';
 
 type Decided = Extract<Commands['debug'], { event: number }>;
 

@@ -1,10 +1,10 @@
 // Makes a move stop at breakpoints in Rust. A move steps the cluster by itself and cannot be interrupted, so it is computed
 // first. Its recorded steps are then executed again, and each is repeated in the debug engine.
 
-import type { Cluster } from '../engine.js';
-import type { Breakpoints, RepeatStep, RunMove } from '../state/breakpoints.js';
-import { moveTo, positionOf } from '../state/story/pacing.js';
-import { pacedRun } from '../state/story/story.js';
+import type { Cluster } from '../../engine.js';
+import type { Breakpoints, RepeatStep, RunMove } from '../../state/breakpoints.js';
+import { moveTo, positionOf } from '../../state/story/pacing.js';
+import { pacedRun } from '../../state/story/story.js';
 
 /** Lets `repeat` follow each step, action and move. `onMove` gets the number of a move's steps before the first is repeated. */
 export function repeatStepsAndMoves(

@@ -1,10 +1,10 @@
 // Repeats one step in the debug engine without a debugger, and notes each line that one server runs, with its variables.
 
-import { type Cluster, type EventView, RaftError } from '../engine.js';
+import { type Cluster, type EventView, RaftError } from '../../engine.js';
+import { causeChain, type EventRef } from '../history.js';
+import type { FunctionInfo, Layout } from '../reader/table.js';
 import type { HandlerCall } from './handler-calls.js';
-import { causeChain, type EventRef } from './history.js';
 import { prepareStep, type ReplayedStep, replayStep } from './prepare-step.js';
-import type { FunctionInfo, Layout } from './reader/table.js';
 import type { Fields, Value } from './rust-value.js';
 
 export { type Fields, kindOf, typeNameOf, type Value } from './rust-value.js';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { Cluster } from '../engine.js';
-import type { DirectedMove } from '../model/directed-move.js';
-import { direct } from '../moves/staging/direct.js';
+import { Cluster } from '../../engine.js';
+import type { DirectedMove } from '../../model/directed-move.js';
+import { direct } from '../../moves/staging/direct.js';
+import { eventOf, placeOf } from '../source.js';
 import { decisionOfMove } from './deciding-event.js';
-import { eventOf, placeOf } from './source.js';
 
 const electS1 = (cluster: Cluster): void => {
   direct(cluster, { kind: 'elect', server: 1 });

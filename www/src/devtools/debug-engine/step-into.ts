@@ -1,18 +1,18 @@
 // Repeats one step of a run in the debug build of the engine. The run itself is only read.
 
-import type { Cluster, EventView, Role } from '../engine.js';
-import type { Place } from '../model/algorithm/anchors.js';
-import { sourceOf } from '../model/algorithm/source.js';
-import { stepIntoKey, stepOutKey } from '../util/debugger-keys.js';
+import type { Cluster, EventView, Role } from '../../engine.js';
+import type { Place } from '../../model/algorithm/anchors.js';
+import { sourceOf } from '../../model/algorithm/source.js';
+import { stepIntoKey, stepOutKey } from '../../util/debugger-keys.js';
+import { causeChain, type EventRef } from '../history.js';
+import { canStepOutToRust, isFirefox } from '../probe.js';
+import { pauseTimer } from '../reader/pause-timer.js';
+import { describeLine, describePlace, linkTo } from '../source.js';
+import { describeEvent, RaftEvent } from '../values.js';
 import { decisionAt, findVisit } from './deciding-visit.js';
 import type { NodeInput } from './handler-calls.js';
-import { causeChain, type EventRef } from './history.js';
 import { steppedInput, withDebugger } from './paused-step.js';
 import { type DebugGlue, prepareStep, replayStep } from './prepare-step.js';
-import { canStepOutToRust, isFirefox } from './probe.js';
-import { pauseTimer } from './reader/pause-timer.js';
-import { describeLine, describePlace, linkTo } from './source.js';
-import { describeEvent, RaftEvent } from './values.js';
 
 export interface StepIntoOptions {
   /**

@@ -1,11 +1,11 @@
 // What the "Debug this" button downloads at its first use, besides the debug engine.
 
-import type { Cluster } from '../engine.js';
-import type { Commands } from '../model/commands/commands.js';
+import type { Cluster } from '../../engine.js';
+import type { Commands } from '../../model/commands/commands.js';
+import { isFirefox } from '../probe.js';
+import { pauseTimer } from '../reader/pause-timer.js';
+import { eventOf } from '../source.js';
 import { decisionOfStep } from './deciding-event.js';
-import { isFirefox } from './probe.js';
-import { pauseTimer } from './reader/pause-timer.js';
-import { eventOf } from './source.js';
 import { preparePause } from './step-into.js';
 
 export interface DebugThis {

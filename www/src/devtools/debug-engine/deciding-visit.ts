@@ -1,13 +1,13 @@
 // A line can run several times in one step. A dry run finds the visit that made an event.
 
-import type { Cluster, EventView } from '../engine.js';
-import type { Place } from '../model/algorithm/anchors.js';
-import { decisionOf, eventOfRule, explainEvent } from '../model/algorithm/explain.js';
-import { RecordedStep } from '../model/algorithm/handling.js';
-import { hasLine, sourceOf } from '../model/algorithm/source.js';
-import { causeChain, type EventRef } from './history.js';
+import type { Cluster, EventView } from '../../engine.js';
+import type { Place } from '../../model/algorithm/anchors.js';
+import { decisionOf, eventOfRule, explainEvent } from '../../model/algorithm/explain.js';
+import { RecordedStep } from '../../model/algorithm/handling.js';
+import { hasLine, sourceOf } from '../../model/algorithm/source.js';
+import { causeChain, type EventRef } from '../history.js';
+import { eventOf } from '../source.js';
 import type { ReplayedStep } from './prepare-step.js';
-import { eventOf } from './source.js';
 import { type Fields, followLines, kindOf, type TracedLine, typeNameOf, type Value } from './trace-lines.js';
 
 /** What the dry run needs to know of the run. */
