@@ -106,7 +106,7 @@ const COMMON = anyModule(
   'state/story/story-player',
   'model/recorded/recorded-run',
   'model/recorded/figure-file',
-  'ui/figure/letters',
+  'ui/graphics/letters',
 );
 /** The other words that the application begins with. */
 const WORDS = anyModule('i18n/en/index', 'model/lab/breakpoints');
@@ -240,7 +240,10 @@ export default defineConfig({
             // What both editors use. It is named so that it can be stored for offline use with them.
             {
               name: 'codemirror',
-              test: either(/\/@codemirror\/(commands|language|view)\/|\/@lezer\/lr\//, anyModule('ui/typed-text')),
+              test: either(
+                /\/@codemirror\/(commands|language|view)\/|\/@lezer\/lr\//,
+                anyModule('ui/controls/typed-text'),
+              ),
             },
             lessonChunks,
           ],

@@ -10,7 +10,7 @@ import { drawRing } from '../../../www/src/publish/poster/ring/ring.js';
 import type { Scene } from '../../../www/src/publish/poster/view.js';
 import { recordFigure } from '../../../www/src/publish/record-figure.js';
 import { scenarioJson } from '../../../www/src/state/sources/scenarios.js';
-import type { Mark } from '../../../www/src/ui/figure/marks.js';
+import type { Mark } from '../../../www/src/ui/graphics/marks.js';
 import type { Language } from '../../../www/src/util/language.js';
 
 /** SVG documents without a background, by theme. */

@@ -21,7 +21,7 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import type { Language } from '../../src/i18n/index.js';
-import { insertTypedText } from '../../src/ui/typed-text.js';
+import { insertTypedText } from '../../src/ui/controls/typed-text.js';
 import { completeRaft } from './completion.js';
 import { THEME } from './editor-theme.js';
 import { STRINGS } from './strings.js';

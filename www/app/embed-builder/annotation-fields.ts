@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { byPosition, type Caption } from '../../src/publish/captions/annotations.js';
-import { isUndo } from '../../src/ui/deletion.js';
+import { isUndo } from '../../src/ui/controls/deletion.js';
 import { isComposing } from '../../src/util/key-event.js';
 import { CaptionEdits } from './caption-edits.js';
 import type { Choices } from './choices.js';

@@ -1,6 +1,6 @@
 import type { Run } from '../engine/run.js';
 import type { Selection } from '../model/index.js';
-import type { MenuContent } from './menu.js';
+import type { MenuContent } from './controls/menu.js';
 
 /** Lets the user act on the stage of a run that takes no actions, for a page that carries them out itself. */
 export interface Actor {

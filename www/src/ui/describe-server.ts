@@ -3,7 +3,7 @@
 import type { CoreStrings } from '../i18n/index.js';
 import type { ClusterMembership, MemberStatus } from '../model/cluster/membership.js';
 import { appearance, type Frame, type FrameServer } from '../model/index.js';
-import type { Colour } from './figure/palette.js';
+import type { Colour } from './graphics/palette.js';
 
 export interface ServerStanding extends MemberStatus {
   /** It is shown as an old leader; see `isOldLeader`. */

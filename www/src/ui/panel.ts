@@ -3,7 +3,7 @@ import type { Cluster } from '../engine.js';
 import type { CoreStrings, PanelStrings } from '../i18n/index.js';
 import type { Commands } from '../model/commands/commands.js';
 import type { Store } from '../state/store.js';
-import type { Picture } from './figure/caption.js';
+import type { Picture } from './graphics/caption.js';
 import type { ViewHost } from './view.js';
 
 /** What a panel is mounted with. `root` is the element that it owns. */

@@ -3,7 +3,7 @@
 import type { Action, Stage, Trial } from '../../../src/course/grader/types.js';
 import type { Strings } from '../../../src/i18n/index.js';
 import type { Action as EngineAction, Frame, Selection } from '../../../src/model/index.js';
-import type { MenuContent, MenuItem } from '../../../src/ui/menu.js';
+import type { MenuContent, MenuItem } from '../../../src/ui/controls/menu.js';
 
 /** How far a run is recorded beyond the time that is shown. */
 export const AHEAD_MS = 3_000;

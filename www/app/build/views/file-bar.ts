@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Language } from '../../../src/i18n/index.js';
-import { selectOnce } from '../../../src/ui/select-once.js';
+import { selectOnce } from '../../../src/ui/controls/select-once.js';
 import type { Version } from '../code-store.js';
 import { chooseModule } from '../open-module.js';
 import type { Page } from '../page.js';

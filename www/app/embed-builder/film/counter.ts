@@ -2,8 +2,8 @@
 
 import type { CoreStrings } from '../../../src/i18n/index.js';
 import type { Story } from '../../../src/model/figure/story.js';
-import { type Drawing, type TextMark, text } from '../../../src/ui/figure/marks.js';
-import { paint } from '../../../src/ui/figure/paint.js';
+import { type Drawing, type TextMark, text } from '../../../src/ui/graphics/marks.js';
+import { paint } from '../../../src/ui/graphics/paint.js';
 
 type Pen = OffscreenCanvasRenderingContext2D;
 type Look = Pick<TextMark, 'font' | 'fill'>;

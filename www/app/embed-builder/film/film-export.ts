@@ -1,8 +1,8 @@
 // Turns a figure into a GIF or a video. The frames come from stepping its story, so they do not depend on the machine's speed.
 
 import { MAX_SPEED } from '../../../src/state/playback/player.js';
-import type { Drawing } from '../../../src/ui/figure/marks.js';
-import { paint } from '../../../src/ui/figure/paint.js';
+import type { Drawing } from '../../../src/ui/graphics/marks.js';
+import { paint } from '../../../src/ui/graphics/paint.js';
 import { fileName } from '../../../src/util/file-name.js';
 import { pause } from '../../../src/util/yield.js';
 import type { Figure } from '../../embed/figure.js';

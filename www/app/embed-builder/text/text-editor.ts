@@ -7,7 +7,7 @@ import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers, Widget
 import { suggest } from '../../../src/model/text-form/completion.js';
 import { withoutFence } from '../../../src/model/text-form/editing.js';
 import { tokensOf } from '../../../src/model/text-form/parser/tokens.js';
-import { insertTypedText } from '../../../src/ui/typed-text.js';
+import { insertTypedText } from '../../../src/ui/controls/typed-text.js';
 import { THEME } from '../../build/editor-theme.js';
 import type { Problem } from './problems.js';
 

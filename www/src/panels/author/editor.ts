@@ -5,7 +5,7 @@ import { type Diagnostic, lintKeymap, setDiagnostics } from '@codemirror/lint';
 import { Annotation, Compartment, EditorState, type Extension } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
-import { insertTypedText } from '../../ui/typed-text.js';
+import { insertTypedText } from '../../ui/controls/typed-text.js';
 
 export interface EditorWords {
   label: string;

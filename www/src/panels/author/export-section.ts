@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { AuthorWords } from '../../i18n/en/panels/author.js';
 import type { AuthorCommand, Embedding } from '../../model/commands/author-command.js';
-import { fieldFor } from '../../ui/field.js';
+import { fieldFor } from '../../ui/controls/field.js';
 import { lengthOf } from '../../ui/length.js';
 
 /** The exports of the draft. */

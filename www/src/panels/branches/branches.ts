@@ -1,9 +1,9 @@
 import { html, nothing, render, svg, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Appearance, BranchView } from '../../model/index.js';
-import deletionCss from '../../ui/deletion.css?inline';
-import { deletion, isUndo } from '../../ui/deletion.js';
-import { figureButtons } from '../../ui/figure/buttons.js';
+import deletionCss from '../../ui/controls/deletion.css?inline';
+import { deletion, isUndo } from '../../ui/controls/deletion.js';
+import { figureButtons } from '../../ui/graphics/buttons.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
 import { hasModifier, isComposing } from '../../util/key-event.js';

@@ -1,8 +1,8 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Hit, ListedBreakpoint } from '../../model/lab/breakpoints.js';
-import deletionCss from '../../ui/deletion.css?inline';
-import { deletion, isUndo } from '../../ui/deletion.js';
+import deletionCss from '../../ui/controls/deletion.css?inline';
+import { deletion, isUndo } from '../../ui/controls/deletion.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
 import { isComposing } from '../../util/key-event.js';

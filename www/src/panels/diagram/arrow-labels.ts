@@ -1,4 +1,4 @@
-import { widthOf } from '../../ui/figure/letters.js';
+import { widthOf } from '../../ui/graphics/letters.js';
 import { type Geometry, type Point, SCALE } from './geometry.js';
 import type { Arrow } from './history.js';
 import type { Colour, Label, Shape } from './shapes.js';

@@ -1,8 +1,8 @@
 import { serverNames } from '../../i18n/named.js';
 import type { Story } from '../../model/figure/story.js';
 import type { EventView, MessageView } from '../../model/index.js';
-import { readPalette } from '../../ui/figure/palette.js';
 import { preventFling } from '../../ui/fling.js';
+import { readPalette } from '../../ui/graphics/palette.js';
 import { Axis } from './axis.js';
 import { cone } from './cone.js';
 import { FIGURE_WIDTH } from './figure.js';

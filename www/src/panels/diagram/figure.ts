@@ -1,5 +1,5 @@
-import type { Picture } from '../../ui/figure/caption.js';
-import { box, type Mark, n, type PathMark, path, type Rectangle, text } from '../../ui/figure/marks.js';
+import type { Picture } from '../../ui/graphics/caption.js';
+import { box, type Mark, n, type PathMark, path, type Rectangle, text } from '../../ui/graphics/marks.js';
 import type { Palette, Scene, Shape } from './shapes.js';
 
 /** Width of an exported figure: it is read in a page of text or on a slide. */

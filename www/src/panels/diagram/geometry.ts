@@ -1,4 +1,4 @@
-import { nameWidth } from '../../ui/figure/names.js';
+import { nameWidth } from '../../ui/graphics/names.js';
 import type { Axis } from './axis.js';
 import type { Arrow, History } from './history.js';
 import { WORLD } from './history.js';

@@ -1,6 +1,6 @@
 import { STATUS } from '../../engine/frame.js';
 import { namesIn } from '../../i18n/named.js';
-import { fitted } from '../../ui/figure/letters.js';
+import { fitted } from '../../ui/graphics/letters.js';
 import { LIGHT } from './cone.js';
 import type { Stretch } from './history.js';
 import type { Picture } from './picture.js';

@@ -1,7 +1,7 @@
 import { tickStep } from 'd3-array';
 import { serverNames } from '../../i18n/named.js';
-import { fitted } from '../../ui/figure/letters.js';
-import { fittedNames } from '../../ui/figure/names.js';
+import { fitted } from '../../ui/graphics/letters.js';
+import { fittedNames } from '../../ui/graphics/names.js';
 import { overlap } from './arrow-labels.js';
 import { arrowShapes } from './arrows.js';
 import { NAME, SCALE } from './geometry.js';

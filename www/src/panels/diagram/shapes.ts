@@ -1,6 +1,6 @@
-import type { Colour } from '../../ui/figure/palette.js';
+import type { Colour } from '../../ui/graphics/palette.js';
 
-export type { Colour, Palette } from '../../ui/figure/palette.js';
+export type { Colour, Palette } from '../../ui/graphics/palette.js';
 
 /** What a picture is made of; one list is painted on a canvas and written as SVG. Later shapes lie above earlier ones. */
 export type Shape = Lines | Polygons | Box | Disc | Label;

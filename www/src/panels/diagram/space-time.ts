@@ -1,8 +1,8 @@
 import { html, nothing, render } from 'lit';
 import { type CoreStrings, type PanelStrings, withPanelWords } from '../../i18n/index.js';
 import type { EventView } from '../../model/index.js';
-import { figureButtons } from '../../ui/figure/buttons.js';
-import type { Picture } from '../../ui/figure/caption.js';
+import { figureButtons } from '../../ui/graphics/buttons.js';
+import type { Picture } from '../../ui/graphics/caption.js';
 import { adopt } from '../../ui/sheet.js';
 import { View, type ViewHost } from '../../ui/view.js';
 import { isComposing } from '../../util/key-event.js';

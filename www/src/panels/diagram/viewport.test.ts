@@ -1,7 +1,7 @@
 // Goal: zooming keeps the place under the pointer, and some of the run is always in sight.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { fitted as fittedText, widthOf } from '../../ui/figure/letters.js';
+import { fitted as fittedText, widthOf } from '../../ui/graphics/letters.js';
 import { commandFor } from './keys.js';
 import { fitted, following, panned, ranged, revealing, zoomed } from './viewport.js';
 

@@ -2,7 +2,7 @@ import { html, nothing, render } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { isSpareIn } from '../../model/cluster/spares.js';
 import type { EventView } from '../../model/index.js';
-import { debugButton } from '../../ui/debug-button.js';
+import { debugButton } from '../../ui/controls/debug-button.js';
 import css from '../../ui/event-list.css?inline';
 import { eventText } from '../../ui/event-row.js';
 import type { RunMount } from '../../ui/panel.js';

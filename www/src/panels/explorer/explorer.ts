@@ -4,9 +4,9 @@ import { decimal } from '../../i18n/numbers.js';
 import { isSafetyRule } from '../../model/cluster/rules.js';
 import type { Counterexample, Exploration, ExplorerProgress, Failure, RuleName } from '../../model/index.js';
 import { type Bound, COUNTS, type ExplorerForm, SIZES } from '../../model/lab/explorer.js';
-import { figureButtons } from '../../ui/figure/buttons.js';
-import type { Picture } from '../../ui/figure/caption.js';
-import { pictured } from '../../ui/figure/portrait.js';
+import { figureButtons } from '../../ui/graphics/buttons.js';
+import type { Picture } from '../../ui/graphics/caption.js';
+import { pictured } from '../../ui/graphics/portrait.js';
 import {
   checkField,
   choiceField,

@@ -3,7 +3,7 @@ import { svg, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import { type TermStart, termSpans } from '../../model/events/terms.js';
 import { happeningOf, type Marker } from '../../model/index.js';
-import { fittedNames, nameWidth } from '../../ui/figure/names.js';
+import { fittedNames, nameWidth } from '../../ui/graphics/names.js';
 import type { ImportedHistory } from './imported.js';
 import type { Span } from './window.js';
 

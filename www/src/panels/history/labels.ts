@@ -1,5 +1,5 @@
 import type { OperationView } from '../../model/index.js';
-import { fitted, widthOf } from '../../ui/figure/letters.js';
+import { fitted, widthOf } from '../../ui/graphics/letters.js';
 
 /** A value that a key does not have. */
 export const UNSET = '∅';

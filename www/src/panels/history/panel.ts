@@ -8,7 +8,7 @@ import { whileAlive } from '../../state/failure.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import { checkRecording, runCheck } from '../../state/queries/consistency-check.js';
 import { objectWith, orNull, span } from '../../state/session/stored-shapes.js';
-import { pictured } from '../../ui/figure/portrait.js';
+import { pictured } from '../../ui/graphics/portrait.js';
 import type { PanelContext, RunMount, RunPanel } from '../../ui/panel.js';
 import { Check, MAX_OPERATIONS, MomentCheck } from './check.js';
 import { HistoryFeed } from './feed.js';

@@ -4,7 +4,7 @@ import { scaleLinear } from 'd3-scale';
 import { expect, test } from 'vitest';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import type { MetricsReport } from '../../model/index.js';
-import { toSvg } from '../../ui/figure/write.js';
+import { toSvg } from '../../ui/graphics/write.js';
 import { charts, valueAt, windowOf } from './charts.js';
 import { csv } from './csv.js';
 import { figure } from './figure.js';

@@ -4,7 +4,7 @@ import { type ChartId, targetsOf } from '../../model/figure/highlight.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import type { RunSummary } from '../../state/runs/run-summary.js';
 import { objectWith } from '../../state/session/stored-shapes.js';
-import type { Picture } from '../../ui/figure/caption.js';
+import type { Picture } from '../../ui/graphics/caption.js';
 import type { Mount } from '../../ui/panel.js';
 import type { PanelHost } from '../../ui/view.js';
 import { fileName } from '../../util/file-name.js';

@@ -2,10 +2,10 @@
 
 import type { CoreStrings } from '../../i18n/index.js';
 import type { Appearance } from '../../model/index.js';
-import { fromTheRight, isRightToLeft } from '../../ui/figure/direction.js';
-import { box, type Mark, n, type PathMark, path, type TextMark, text } from '../../ui/figure/marks.js';
-import type { Colour, Palette } from '../../ui/figure/palette.js';
-import { measure, wrapped } from '../../ui/figure/text.js';
+import { fromTheRight, isRightToLeft } from '../../ui/graphics/direction.js';
+import { box, type Mark, n, type PathMark, path, type TextMark, text } from '../../ui/graphics/marks.js';
+import type { Colour, Palette } from '../../ui/graphics/palette.js';
+import { measure, wrapped } from '../../ui/graphics/text.js';
 import {
   type Actor,
   type Arrow,

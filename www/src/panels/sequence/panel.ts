@@ -4,7 +4,7 @@ import type { CoreStrings } from '../../i18n/index.js';
 import { showsText } from '../../model/figure/figure.js';
 import { targetsOf } from '../../model/figure/highlight.js';
 import { endOf, hasReached, type Story } from '../../model/figure/story.js';
-import { markView, THEME } from '../../ui/figure/mark-view.js';
+import { markView, THEME } from '../../ui/graphics/mark-view.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';
 import { layOut, type Strip } from './layout.js';

@@ -1,8 +1,8 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { FIGURES } from '../../model/commands/figure-command.js';
 import type { ExportFormat } from '../../model/index.js';
-import { fieldFor } from '../../ui/field.js';
-import { figureButtons } from '../../ui/figure/buttons.js';
+import { fieldFor } from '../../ui/controls/field.js';
+import { figureButtons } from '../../ui/graphics/buttons.js';
 import { lengthOf } from '../../ui/length.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';

@@ -1,7 +1,7 @@
 // The ring of a figure in a post.
 
 import { expect, test } from 'vitest';
-import { measure } from '../../ui/figure/text.js';
+import { measure } from '../../ui/graphics/text.js';
 import { clientNames } from './client-mark.js';
 import { blend, type Geometry, layOut, layOutInPost, rescaled, serverPosition } from './geometry.js';
 import { termSpots } from './spots.js';

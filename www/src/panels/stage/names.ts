@@ -1,4 +1,4 @@
-import { fittedNames, nameWidth } from '../../ui/figure/names.js';
+import { fittedNames, nameWidth } from '../../ui/graphics/names.js';
 import type { Geometry } from './geometry.js';
 import { type Measure, MIN_FONT } from './spots.js';
 

@@ -19,7 +19,7 @@ import { lessonFor } from '../../state/sources/lessons.js';
 import { scenarioNames } from '../../state/sources/scenarios.js';
 import { moveTo } from '../../state/story/pacing.js';
 import { pacedRun } from '../../state/story/story.js';
-import { nameWidth } from '../../ui/figure/names.js';
+import { nameWidth } from '../../ui/graphics/names.js';
 import { stageLabels } from '../baseline/labels.js';
 import { clearLosses } from './clear-losses.js';
 import { findPartitionGroups, readData, withCommonQuality } from './facts.js';

@@ -1,10 +1,10 @@
 import { scaleLinear } from 'd3-scale';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { MarkKind } from '../../model/events/timeline-marks.js';
-import type { Picture } from '../../ui/figure/caption.js';
-import { widthOf } from '../../ui/figure/letters.js';
-import { type Mark, path, text } from '../../ui/figure/marks.js';
-import { pictured } from '../../ui/figure/portrait.js';
+import type { Picture } from '../../ui/graphics/caption.js';
+import { widthOf } from '../../ui/graphics/letters.js';
+import { type Mark, path, text } from '../../ui/graphics/marks.js';
+import { pictured } from '../../ui/graphics/portrait.js';
 import { screenScale } from '../../ui/screen-scale.js';
 
 const SIZE = 11;

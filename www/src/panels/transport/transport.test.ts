@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { termSpans, termStarts } from '../../model/events/terms.js';
 import type { Marker } from '../../model/index.js';
-import { SLIDER_MAX, sliderAt, speedAt } from '../../ui/speed.js';
+import { SLIDER_MAX, sliderAt, speedAt } from '../../ui/controls/speed.js';
 
 test('the slider goes from 1/100 of real time to as fast as it goes', () => {
   expect(speedAt(0)).toBeCloseTo(0.01);

@@ -3,7 +3,7 @@ import { ROLE, STATUS } from '../../engine/frame.js';
 import { extraTimeoutsUrl } from '../../model/events/extra-timeouts.js';
 import type { Finding } from '../../model/findings.js';
 import type { Action, EventView, Frame, Marker, Selection } from '../../model/index.js';
-import { debugButton } from '../../ui/debug-button.js';
+import { debugButton } from '../../ui/controls/debug-button.js';
 import events from '../../ui/event-list.css?inline';
 import { eventText } from '../../ui/event-row.js';
 import { adopt } from '../../ui/sheet.js';

@@ -4,7 +4,7 @@ import { parseAllow } from '../../model/figure/allow.js';
 import type { FigureOptions } from '../../model/figure/figure.js';
 import type { ButtonLine } from '../../model/text-form/parser/button-line.js';
 import { moveLabels } from '../../moves/labels.js';
-import { widthOf } from '../../ui/figure/letters.js';
+import { widthOf } from '../../ui/graphics/letters.js';
 import type { Language } from '../../util/language.js';
 
 /** In a narrow column, the logs come below the buttons. */

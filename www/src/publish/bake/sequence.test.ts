@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { STALE_APPEND, traceOf } from '../../../testing/go-traces.js';
 import { recordLabRun } from '../../course/go-test/record.js';
 import { MAX_ROWS } from '../../panels/sequence/sequence.js';
-import { measure } from '../../ui/figure/text.js';
+import { measure } from '../../ui/graphics/text.js';
 import { record } from '../markdown/recorder.js';
 import { momentLayout, type PictureOptions, pictureOf, type RecordedFigure } from '../picture/picture.js';
 import { describeProblem, drawPictures } from '../picture/picture-renderer.js';

@@ -9,7 +9,7 @@ import { minimumSize } from '../../panels/stage/geometry.js';
 import { drawingHost } from '../../shell/figure-frame.js';
 import { prepareForFigure } from '../../state/sources/recording-in-figure.js';
 import { runAhead } from '../../state/story/story.js';
-import { widthOf } from '../../ui/figure/letters.js';
+import { widthOf } from '../../ui/graphics/letters.js';
 import type { Language } from '../../util/language.js';
 import { stillOf } from '../poster/moment.js';
 import { MAX_RING, ringRoom } from '../poster/ring/ring-room.js';

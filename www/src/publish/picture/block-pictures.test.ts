@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { textContent } from 'domutils';
 import { describe, expect, test } from 'vitest';
 import { at } from '../../../../tools/scripts/build/paths.mjs';
-import { measure } from '../../ui/figure/text.js';
+import { measure } from '../../ui/graphics/text.js';
 import { blocksIn } from '../bake/page/blocks.js';
 import { all, parseHtml } from '../bake/page/html.js';
 import { record } from '../markdown/recorder.js';

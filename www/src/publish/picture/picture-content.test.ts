@@ -2,7 +2,7 @@
 
 import { textContent } from 'domutils';
 import { describe, expect, test } from 'vitest';
-import { measure, wrapped } from '../../ui/figure/text.js';
+import { measure, wrapped } from '../../ui/graphics/text.js';
 import { generatedFiles, type PagePlan, planPage, writePage } from '../bake/index.js';
 import { all, parseHtml } from '../bake/page/html.js';
 import { record } from '../markdown/recorder.js';

@@ -2,8 +2,8 @@
 
 import { textContent } from 'domutils';
 import { describe, expect, test } from 'vitest';
-import { fromTheRight } from '../../ui/figure/direction.js';
-import { measure } from '../../ui/figure/text.js';
+import { fromTheRight } from '../../ui/graphics/direction.js';
+import { measure } from '../../ui/graphics/text.js';
 import { all, parseHtml } from '../bake/page/html.js';
 import { record } from '../markdown/recorder.js';
 import { hasLabel } from './picture-numbers.js';

@@ -1,8 +1,8 @@
 // Arranges the title, the badges, the views and the caption of one moment in a picture.
 
 import type { FigureOptions } from '../../model/figure/figure.js';
-import { fromTheRight, isRightToLeft } from '../../ui/figure/direction.js';
-import type { TextMark } from '../../ui/figure/marks.js';
+import { fromTheRight, isRightToLeft } from '../../ui/graphics/direction.js';
+import type { TextMark } from '../../ui/graphics/marks.js';
 import { sentences } from '../poster/alternative.js';
 import { type Block, centred, chip, column, EMPTY, flow, isDrawn, padded, paragraph, row } from '../poster/blocks.js';
 import type { Still } from '../poster/moment.js';

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { randomOf } from '../../course/grader/simulation/random.js';
 import { figureOf } from '../../element/attributes.js';
 import type { FigureOptions } from '../../model/figure/figure.js';
-import { measure } from '../../ui/figure/text.js';
+import { measure } from '../../ui/graphics/text.js';
 import { all, parseHtml } from '../bake/page/html.js';
 import { asElement, runsIn } from '../bake/recording.js';
 import { record } from '../markdown/recorder.js';

@@ -1,8 +1,8 @@
 // Gives the panels of a picture the numbers of their moments, in room that is free.
 
-import { isRightToLeft } from '../../ui/figure/direction.js';
-import { box, path } from '../../ui/figure/marks.js';
-import { measure } from '../../ui/figure/text.js';
+import { isRightToLeft } from '../../ui/graphics/direction.js';
+import { box, path } from '../../ui/graphics/marks.js';
+import { measure } from '../../ui/graphics/text.js';
 import { type Block, moved, row } from '../poster/blocks.js';
 import { LIGHT } from '../poster/colours.js';
 import { isClear } from '../poster/crop.js';

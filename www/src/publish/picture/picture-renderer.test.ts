@@ -2,7 +2,7 @@
 
 import { textContent } from 'domutils';
 import { expect, test } from 'vitest';
-import { fromTheRight, isRightToLeft } from '../../ui/figure/direction.js';
+import { fromTheRight, isRightToLeft } from '../../ui/graphics/direction.js';
 import { all, parseHtml } from '../bake/page/html.js';
 import { record } from '../markdown/recorder.js';
 import { recordFigure } from '../record-figure.js';

@@ -1,7 +1,7 @@
 // The figure's colours, without a browser to resolve them.
 
-import type { Colour, Palette } from '../../ui/figure/palette.js';
-import { COLOURS } from '../../ui/figure/palette.js';
+import type { Colour, Palette } from '../../ui/graphics/palette.js';
+import { COLOURS } from '../../ui/graphics/palette.js';
 import tokens from '../../ui/tokens.css?raw';
 
 /** The value of a token: `light-dark(…)`. */

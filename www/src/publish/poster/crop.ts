@@ -1,7 +1,7 @@
 // Finds the empty room in a block.
 
-import type { Mark, Rectangle, TextMark } from '../../ui/figure/marks.js';
-import { measure } from '../../ui/figure/text.js';
+import type { Mark, Rectangle, TextMark } from '../../ui/graphics/marks.js';
+import { measure } from '../../ui/graphics/text.js';
 import { type Block, moved } from './blocks.js';
 
 type Point = [x: number, y: number];

@@ -12,7 +12,7 @@ import { drawing as overlap } from '../../panels/drawings/overlap.js';
 import { drawing as sessions } from '../../panels/drawings/sessions.js';
 import { type LastEntry, type VoteFacts, drawing as vote, voteText } from '../../panels/drawings/vote.js';
 import { drawing as zxid } from '../../panels/drawings/zxid.js';
-import { type PathMark, path } from '../../ui/figure/marks.js';
+import { type PathMark, path } from '../../ui/graphics/marks.js';
 import { languageIn } from '../../util/language.js';
 import { sentences } from './alternative.js';
 import { type Block, centred, chip, column, EMPTY, flow, framed, padded, paragraph, row } from './blocks.js';

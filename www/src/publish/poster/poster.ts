@@ -6,7 +6,7 @@ import { captionParts, mentionLooks, unbrokenParts } from '../../model/figure/ca
 import { type FigureOptions, showsTitle } from '../../model/figure/figure.js';
 import { momentAt } from '../../model/figure/story.js';
 import type { RecordedRun } from '../../model/recorded/recorded-run.js';
-import { isRightToLeft } from '../../ui/figure/direction.js';
+import { isRightToLeft } from '../../ui/graphics/direction.js';
 import type { Language } from '../../util/language.js';
 import { escaped } from '../bake/page/tags.js';
 import { stillOf } from './moment.js';

@@ -2,7 +2,7 @@
 
 import page from '../../element/page.css?raw';
 import size from '../../element/size.css?raw';
-import { COLOURS } from '../../ui/figure/palette.js';
+import { COLOURS } from '../../ui/graphics/palette.js';
 import { SIZE, sizeRules } from '../bake/size.js';
 import type { Attributes } from '../markdown/markup.js';
 import { LIGHT, tokenOf } from './colours.js';

@@ -1,7 +1,7 @@
 // Writes a block as a small SVG document.
 
-import { IDENTITY, type Mark } from '../../ui/figure/marks.js';
-import { toSvg } from '../../ui/figure/write.js';
+import { IDENTITY, type Mark } from '../../ui/graphics/marks.js';
+import { toSvg } from '../../ui/graphics/write.js';
 import type { Block } from './blocks.js';
 import { LIGHT } from './colours.js';
 import { FONT } from './view.js';

@@ -1,7 +1,7 @@
 // The targets of a poster that takes taps. They keep a tap as the focus, which needs no script; element/early-tap.ts reads it.
 
 import { MIN_DISTANCE, type Point } from '../../panels/stage/geometry.js';
-import { type Mark, n, path } from '../../ui/figure/marks.js';
+import { type Mark, n, path } from '../../ui/graphics/marks.js';
 import { at } from './ring/ring-part.js';
 
 /** It draws nothing, and is moved with the marks of its server. */

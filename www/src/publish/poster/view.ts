@@ -3,7 +3,7 @@ import type { CoreStrings } from '../../i18n/index.js';
 import type { Highlight } from '../../model/figure/highlight.js';
 import type { Story } from '../../model/figure/story.js';
 import type { Sequence } from '../../panels/sequence/sequence.js';
-import { type TextMark, text } from '../../ui/figure/marks.js';
+import { type TextMark, text } from '../../ui/graphics/marks.js';
 import { LIGHT } from './colours.js';
 
 /** A run at the moment that is drawn. */

@@ -3,7 +3,7 @@
 import type { Run } from '../../../engine/run.js';
 import type { Selection } from '../../../model/index.js';
 import type { Actor } from '../../../ui/actor.js';
-import type { MenuContent, MenuItem } from '../../../ui/menu.js';
+import type { MenuContent, MenuItem } from '../../../ui/controls/menu.js';
 import { type Move, subjectOf } from '../../challenge/index.js';
 import type { Board } from './board.js';
 import { isPartition, movesAt, partitionInto } from './places.js';

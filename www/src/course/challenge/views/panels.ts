@@ -9,9 +9,9 @@ import { mainViolation, PAPER_PROPERTIES } from '../../../model/cluster/invarian
 import { isSpareIn } from '../../../model/cluster/spares.js';
 import type { Position } from '../../../model/figure/story.js';
 import type { EventView } from '../../../model/index.js';
+import { storyTrack } from '../../../ui/controls/story-track.js';
 import { icon } from '../../../ui/icons.js';
 import type { PanelContext, RunPanel } from '../../../ui/panel.js';
-import { storyTrack } from '../../../ui/story-track.js';
 import { dispatch } from '../../../ui/view.js';
 import type { ChallengeSession } from './session.js';
 import { WORDS } from './strings.js';

@@ -1,7 +1,7 @@
 // The left column: what is asked, the hints, the moves so far, and the tools.
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { selectOnce } from '../../../ui/select-once.js';
+import { selectOnce } from '../../../ui/controls/select-once.js';
 import {
   bestMoves,
   countedMoves,

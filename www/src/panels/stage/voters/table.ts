@@ -2,9 +2,9 @@
 
 import type { CoreStrings } from '../../../i18n/index.js';
 import { serverNames } from '../../../i18n/named.js';
-import { box, type Mark, path, type TextMark, text } from '../../../ui/figure/marks.js';
-import { fittedNames } from '../../../ui/figure/names.js';
-import type { Palette } from '../../../ui/figure/palette.js';
+import { box, type Mark, path, type TextMark, text } from '../../../ui/graphics/marks.js';
+import { fittedNames } from '../../../ui/graphics/names.js';
+import type { Palette } from '../../../ui/graphics/palette.js';
 import { languageIn } from '../../../util/language.js';
 import { serverList } from '../labels.js';
 import { type Measure, MIN_FONT } from '../spots.js';

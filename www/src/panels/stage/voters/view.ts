@@ -1,7 +1,7 @@
 // The voter table in the page. The ring loads this module when it first needs the table.
 
 import { type SVGTemplateResult, svg } from 'lit';
-import { markView, THEME } from '../../../ui/figure/mark-view.js';
+import { markView, THEME } from '../../../ui/graphics/mark-view.js';
 import type { VoterFacts } from './facts.js';
 import { drawVoterTable, type TableStyle } from './table.js';
 

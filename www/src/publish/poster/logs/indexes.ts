@@ -4,7 +4,7 @@ import { serverNames } from '../../../i18n/named.js';
 import { type Detail, reveals } from '../../../model/figure/highlight.js';
 import { appearance, type FrameServer, isSpare } from '../../../model/index.js';
 import { indexFacts } from '../../../panels/drawings/indexes.js';
-import { fittedNames } from '../../../ui/figure/names.js';
+import { fittedNames } from '../../../ui/graphics/names.js';
 import { sentences } from '../alternative.js';
 import { type Block, column, EMPTY, framed, padded, paragraph, row } from '../blocks.js';
 import { LIGHT } from '../colours.js';

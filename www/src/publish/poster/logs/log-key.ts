@@ -1,7 +1,7 @@
 // The key below the logs of a poster. It lies outside their `viewBox`, so it costs them no height; log-key.css shows it.
 
-import { box, type Mark, path } from '../../../ui/figure/marks.js';
-import { measure } from '../../../ui/figure/text.js';
+import { box, type Mark, path } from '../../../ui/graphics/marks.js';
+import { measure } from '../../../ui/graphics/text.js';
 import type { PostKeyItem } from '../../../ui/log-keys.js';
 import { type Block, EMPTY, moved } from '../blocks.js';
 import { LIGHT, tintOf } from '../colours.js';

@@ -1,7 +1,7 @@
 // How wide the columns of the logs are in a poster or a picture, and how their texts are broken into lines.
 
 import { linesOfLabel, shortened } from '../../../panels/logs/labels.js';
-import { measure, wrapped } from '../../../ui/figure/text.js';
+import { measure, wrapped } from '../../../ui/graphics/text.js';
 import type { Cell } from './log-content.js';
 
 /** A cell is wider only if its text needs it. */

@@ -1,8 +1,8 @@
 // The shapes that the logs of a poster share with their key.
 
 import type { Overwritten } from '../../../model/logs/log-cells.js';
-import { box, type Mark, n, type PathMark, path } from '../../../ui/figure/marks.js';
-import { measure } from '../../../ui/figure/text.js';
+import { box, type Mark, n, type PathMark, path } from '../../../ui/graphics/marks.js';
+import { measure } from '../../../ui/graphics/text.js';
 import { LIGHT, tintOf } from '../colours.js';
 import { label } from '../view.js';
 

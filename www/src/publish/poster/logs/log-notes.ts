@@ -5,7 +5,7 @@ import type { LogWindow } from '../../../model/index.js';
 import { isGivenEntry } from '../../../model/logs/given-logs.js';
 import { describeEntry } from '../../../panels/logs/labels.js';
 import type { LogHistory } from '../../../panels/logs/log-history.js';
-import { fitted } from '../../../ui/figure/letters.js';
+import { fitted } from '../../../ui/graphics/letters.js';
 import { languageIn } from '../../../util/language.js';
 import { describeOverwritten, sentences } from '../alternative.js';
 import { type Block, chip, paragraph } from '../blocks.js';

@@ -3,7 +3,7 @@
 import type { Point } from '../../../panels/stage/geometry.js';
 import type { Box, Label } from '../../../panels/stage/placement.js';
 import { MIN_FONT } from '../../../panels/stage/spots.js';
-import type { Mark, Matrix, TextMark } from '../../../ui/figure/marks.js';
+import type { Mark, Matrix, TextMark } from '../../../ui/graphics/marks.js';
 import { label } from '../view.js';
 
 export interface RingLabel extends Label {

@@ -4,7 +4,7 @@ import { reveals } from '../../../model/figure/highlight.js';
 import type { Geometry } from '../../../panels/stage/geometry.js';
 import { type Box, IMPORTANCE } from '../../../panels/stage/placement.js';
 import { sharedLines, stateSpots, valueTexts } from '../../../panels/stage/states.js';
-import { measure } from '../../../ui/figure/text.js';
+import { measure } from '../../../ui/graphics/text.js';
 import { entryText } from '../../../ui/request-text.js';
 import { dataOf, requestsOf } from '../clients.js';
 import { LIGHT } from '../colours.js';

@@ -14,8 +14,8 @@ import { circle, shapeOf, signOf } from '../../../panels/stage/server-shapes.js'
 import { MIN_FONT, outsideRing, termSpots } from '../../../panels/stage/spots.js';
 import { layOutPartition } from '../../../panels/stage/walls.js';
 import { describeServer } from '../../../ui/describe-server.js';
-import { box, type Mark, path } from '../../../ui/figure/marks.js';
-import { measure } from '../../../ui/figure/text.js';
+import { box, type Mark, path } from '../../../ui/graphics/marks.js';
+import { measure } from '../../../ui/graphics/text.js';
 import { describeRing, sentences } from '../alternative.js';
 import { type Block, column, flow, moved, paragraph } from '../blocks.js';
 import { clientLabels } from '../clients.js';

@@ -5,7 +5,7 @@ import { reveals } from '../../../model/figure/highlight.js';
 import { voterFacts } from '../../../panels/stage/voters/facts.js';
 import { voterGroups } from '../../../panels/stage/voters/room.js';
 import { drawVoterTable } from '../../../panels/stage/voters/table.js';
-import { measure } from '../../../ui/figure/text.js';
+import { measure } from '../../../ui/graphics/text.js';
 import { type Block, EMPTY } from '../blocks.js';
 import { LIGHT } from '../colours.js';
 import type { Scene } from '../view.js';

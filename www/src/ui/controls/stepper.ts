@@ -1,12 +1,12 @@
 // Back and Next, with which a reader goes through a figure's captions.
 
 import { html, type TemplateResult } from 'lit';
-import type { CoreStrings } from '../i18n/index.js';
-import { hasReached, type Moment } from '../model/figure/story.js';
-import { drawIcon } from './icons.js';
-import { isInPost } from './in-post.js';
-import type { PanelContext } from './panel.js';
-import { dispatch } from './view.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { hasReached, type Moment } from '../../model/figure/story.js';
+import { drawIcon } from '../icons.js';
+import { isInPost } from '../in-post.js';
+import type { PanelContext } from '../panel.js';
+import { dispatch } from '../view.js';
 
 /** Next takes at most this long to play to its caption. */
 const NEXT_MS = 2_000;

@@ -1,5 +1,5 @@
 import { html, nothing, render } from 'lit';
-import { isComposing } from '../util/key-event.js';
+import { isComposing } from '../../util/key-event.js';
 
 export interface MenuItem {
   /** Its `data-item`. */

@@ -1,5 +1,5 @@
 import { html, type TemplateResult } from 'lit';
-import type { PanelStrings } from '../i18n/index.js';
+import type { PanelStrings } from '../../i18n/index.js';
 
 /** The "Debug this" action beside an event. Its icon is the "step into" arrow of debuggers. */
 export function debugButton(t: PanelStrings, onClick: () => void): TemplateResult {

@@ -1,4 +1,4 @@
-import { isComposing } from '../util/key-event.js';
+import { isComposing } from '../../util/key-event.js';
 
 const closers = new WeakMap<Element, () => void>();
 

@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from 'lit';
-import type { PanelStrings } from '../i18n/index.js';
-import { shortcutKey } from '../util/shortcut-key.js';
+import type { PanelStrings } from '../../i18n/index.js';
+import { shortcutKey } from '../../util/shortcut-key.js';
 
 /** Names the last deletion and offers Undo. Its styles are in `deletion.css`. */
 export function deletion(
