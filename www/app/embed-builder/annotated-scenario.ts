@@ -4,9 +4,9 @@ import { can } from '../../src/engine/run.js';
 import type { Cluster, ScriptStep } from '../../src/engine.js';
 import type { Words } from '../../src/model/index.js';
 import { recordedError } from '../../src/model/recorded/reasons.js';
-import { titled } from '../../src/panels/author/draft.js';
-import { linkTo } from '../../src/panels/author/dry-run.js';
-import { write } from '../../src/panels/author/script-writer.js';
+import { titled } from '../../src/panels/lab/author/draft.js';
+import { linkTo } from '../../src/panels/lab/author/dry-run.js';
+import { write } from '../../src/panels/lab/author/script-writer.js';
 import type { Annotations, Caption } from '../../src/publish/captions/annotations.js';
 import { openSource, type Source } from '../../src/state/sources/source.js';
 

@@ -7,8 +7,8 @@ import type { Failure, RuleName } from '../model/index.js';
 import type { Notes } from '../state/panel-state.js';
 import { refusalOf } from '../ui/lab/refusal.js';
 import { Pace } from '../util/pace.js';
-import { ChaosJob, configOf as sweepOf } from './chaos/chaos-job.js';
-import { ExplorerJob, configOf as searchOf } from './explorer/explorer-job.js';
+import { ChaosJob, configOf as sweepOf } from './lab/chaos/chaos-job.js';
+import { ExplorerJob, configOf as searchOf } from './lab/explorer/explorer-job.js';
 
 const zh = await withPanelWords(await loadStrings('zh'));
 

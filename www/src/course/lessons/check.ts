@@ -19,7 +19,7 @@ import {
 } from '../../model/lessons/lesson.js';
 import { subjectOf } from '../../panels/algorithm/moment.js';
 import { DRAWINGS } from '../../panels/drawings/registry.js';
-import { Losses } from '../../panels/stage/losses.js';
+import { Losses } from '../../panels/stage/messages/losses.js';
 import { lessonStory, type ScriptedRun, scriptedRun } from '../../state/story/lesson-story.js';
 import { Workshop } from '../../workshop.js';
 import { baselineState, raftState } from '../describe.js';

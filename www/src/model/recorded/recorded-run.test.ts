@@ -9,7 +9,7 @@ import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
 import { History } from '../../panels/diagram/history.js';
 import { readData } from '../../panels/stage/facts.js';
-import { Losses } from '../../panels/stage/losses.js';
+import { Losses } from '../../panels/stage/messages/losses.js';
 import { chainOf } from '../../panels/why/chain.js';
 import { RunSummary } from '../../state/runs/run-summary.js';
 import { MAX_LENGTH, MAX_STEPS } from './format.js';

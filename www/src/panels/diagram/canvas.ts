@@ -7,14 +7,14 @@ import { Axis } from './axis.js';
 import { cone } from './cone.js';
 import { FIGURE_WIDTH } from './figure.js';
 import { Geometry, gutterFor } from './geometry.js';
-import { Gestures } from './gestures.js';
 import type { History } from './history.js';
-import { eventAt, foldAtPoint } from './hits.js';
+import { Gestures } from './input/gestures.js';
+import { eventAt, foldAtPoint } from './input/hits.js';
+import type { Palette, Scene } from './marks/shapes.js';
 import { OVERVIEW_HEIGHT, Overview, type OverviewState } from './overview.js';
 import { paint } from './paint.js';
 import type { Picture, PictureWords } from './picture.js';
 import { sceneOf } from './scene.js';
-import type { Palette, Scene } from './shapes.js';
 import { captionViewport } from './story.js';
 import {
   DEFAULT_SPAN,

@@ -1,7 +1,7 @@
 import { ROLE, STATUS } from '../../engine/frame.js';
 import { type Envelope, linkChangeOf, pauseOf } from '../../model/events/event-facts.js';
 import { type Happening, happeningOf, type Marker, type MessageKind } from '../../model/index.js';
-import { Links } from './links.js';
+import { Links } from './marks/links.js';
 
 /** The fields of an event that are needed here. */
 type EventFacts = Happening & { term: number | null };

@@ -4,8 +4,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
 import { arrowLight, cone, countLight, LIGHT } from './cone.js';
 import { type History, WORLD } from './history.js';
+import { walk } from './input/walk.js';
 import { axisOf, busyRun, historyOf } from './testing.js';
-import { walk } from './walk.js';
 
 let history: History;
 let before: Set<number>[];

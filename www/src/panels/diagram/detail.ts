@@ -2,8 +2,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { EventView } from '../../model/index.js';
 import { countLight, LIGHT } from './cone.js';
+import { type Direction, walk } from './input/walk.js';
 import type { Picture } from './picture.js';
-import { type Direction, walk } from './walk.js';
 
 /** The directions from an event to its neighbors, in the order in which they are listed. */
 const WAYS = ['back', 'along', 'before', 'after'] as const satisfies readonly Direction[];

@@ -1,6 +1,6 @@
 import type { Picture } from '../../ui/graphics/caption.js';
 import { box, type Mark, n, type PathMark, path, type Rectangle, text } from '../../ui/graphics/marks.js';
-import type { Palette, Scene, Shape } from './shapes.js';
+import type { Palette, Scene, Shape } from './marks/shapes.js';
 
 /** Width of an exported figure: it is read in a page of text or on a slide. */
 export const FIGURE_WIDTH = 1_200;

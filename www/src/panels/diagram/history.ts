@@ -1,7 +1,7 @@
 import { clientOf, type Envelope, envelopeOf } from '../../model/events/event-facts.js';
 import type { EventView, MessageKind } from '../../model/index.js';
 import { ClusterState, type ServerState } from './cluster-state.js';
-import type { Links } from './links.js';
+import type { Links } from './marks/links.js';
 
 export interface Lane {
   kind: 'world' | 'server' | 'client';

@@ -2,7 +2,7 @@ import type { TermStart } from '../../model/events/terms.js';
 import type { EventView } from '../../model/index.js';
 import type { Axis } from './axis.js';
 import type { History } from './history.js';
-import type { Colour, Scene, Shape } from './shapes.js';
+import type { Colour, Scene, Shape } from './marks/shapes.js';
 import type { Viewport } from './viewport.js';
 
 export const OVERVIEW_HEIGHT = 34;

@@ -1,4 +1,4 @@
-import type { Label, Palette, Scene, Shape } from './shapes.js';
+import type { Label, Palette, Scene, Shape } from './marks/shapes.js';
 
 /** Lines in one path. A dashed one is many. */
 const PATH_LINES = 64;

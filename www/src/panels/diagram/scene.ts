@@ -2,13 +2,13 @@ import { tickStep } from 'd3-array';
 import { serverNames } from '../../i18n/named.js';
 import { fitted } from '../../ui/graphics/letters.js';
 import { fittedNames } from '../../ui/graphics/names.js';
-import { overlap } from './arrow-labels.js';
-import { arrowShapes } from './arrows.js';
 import { NAME, SCALE } from './geometry.js';
-import { cutShapes, laneShapes } from './lanes.js';
-import { markShapes, ringShapes } from './marks.js';
+import { overlap } from './marks/arrow-labels.js';
+import { arrowShapes } from './marks/arrows.js';
+import { cutShapes, laneShapes } from './marks/lanes.js';
+import { markShapes, ringShapes } from './marks/marks.js';
+import type { Label, Scene, Shape } from './marks/shapes.js';
 import type { Picture } from './picture.js';
-import type { Label, Scene, Shape } from './shapes.js';
 
 /** Numbers on the scale stand about so far apart, and never much nearer than the width of one. */
 const TICKS_APART = 120;

@@ -9,9 +9,9 @@ import { isComposing } from '../../util/key-event.js';
 import { type CanvasState, DiagramCanvas, type Place } from './canvas.js';
 import { detail, spoken } from './detail.js';
 import { pictureOf } from './figure.js';
-import { commandFor, type KeyCommand } from './keys.js';
+import { commandFor, type KeyCommand } from './input/keys.js';
+import { walk } from './input/walk.js';
 import css from './space-time.css?inline';
-import { walk } from './walk.js';
 
 /** The viewport, and the id of the selected event or -1. */
 export interface ViewState extends Place {

@@ -6,7 +6,7 @@ import type { GivenLogs } from '../../model/logs/given-logs.js';
 import type { Axis } from './axis.js';
 import { ClusterState } from './cluster-state.js';
 import { History } from './history.js';
-import { Links } from './links.js';
+import { Links } from './marks/links.js';
 import { framing, type Viewport } from './viewport.js';
 
 /** In axis units. In a longer span, single messages could not be told apart. */

@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { fitted as fittedText, widthOf } from '../../ui/graphics/letters.js';
-import { commandFor } from './keys.js';
+import { commandFor } from './input/keys.js';
 import { fitted, following, panned, ranged, revealing, zoomed } from './viewport.js';
 
 test('zooming keeps its anchor where it is on the screen', () => {

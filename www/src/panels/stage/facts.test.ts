@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { isStale } from '../../model/clients/stale-reads.js';
 import type { OperationView } from '../../model/index.js';
 import { entryText } from '../../ui/request-text.js';
-import { wrap } from './labels.js';
+import { wrap } from './labels/labels.js';
 
 type Row = [kind: OperationView['kind'], value: string | null, calledMs: number, returnedMs: number | null];
 

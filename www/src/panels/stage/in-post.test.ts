@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { measure } from '../../ui/graphics/text.js';
-import { clientNames } from './client-mark.js';
-import { blend, type Geometry, layOut, layOutInPost, rescaled, serverPosition } from './geometry.js';
-import { termSpots } from './spots.js';
+import { blend, type Geometry, layOut, layOutInPost, rescaled, serverPosition } from './geometry/geometry.js';
+import { firstWall } from './geometry/walls.js';
+import { termSpots } from './labels/spots.js';
+import { clientNames } from './marks/client-mark.js';
 import { TableHold, type TableMoment } from './voters/hold.js';
-import { firstWall } from './walls.js';
 
 const planOf = (ids: number[], height: number, below = 0) => ({
   width: 320,

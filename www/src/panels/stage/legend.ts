@@ -3,8 +3,8 @@ import type { Frame } from '../../model/index.js';
 import { type LinkQuality, type Quorums, sharedBy } from '../../model/stage-facts.js';
 import { KEYS, keyItem } from '../../ui/log-keys.js';
 import { View } from '../../ui/view.js';
-import { bodyPath, cross, SIGNS, tick } from './message-mark.js';
-import { BADGES } from './server-mark.js';
+import { bodyPath, cross, SIGNS, tick } from './marks/message-mark.js';
+import { BADGES } from './marks/server-mark.js';
 
 export interface LegendState {
   frame: Frame;

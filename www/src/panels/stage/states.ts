@@ -2,11 +2,19 @@
 
 import type { CoreStrings } from '../../i18n/index.js';
 import type { MachineState } from './facts.js';
-import { type Geometry, lineHeight, serverPosition } from './geometry.js';
-import { serverList, wrap } from './labels.js';
-import { type Box, IMPORTANCE, type Label, overlap, type Placement, placeLabels, type Spot } from './placement.js';
-import { besideServer, type Measure, MIN_FONT, onStage, outsideRing, sizeOf } from './spots.js';
-import { distance } from './walls.js';
+import { type Geometry, lineHeight, serverPosition } from './geometry/geometry.js';
+import { distance } from './geometry/walls.js';
+import { serverList, wrap } from './labels/labels.js';
+import {
+  type Box,
+  IMPORTANCE,
+  type Label,
+  overlap,
+  type Placement,
+  placeLabels,
+  type Spot,
+} from './labels/placement.js';
+import { besideServer, type Measure, MIN_FONT, onStage, outsideRing, sizeOf } from './labels/spots.js';
 
 /** The most keys that a server shows, unless the state is highlighted. */
 export const USUAL_KEYS = 3;

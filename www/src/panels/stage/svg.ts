@@ -1,4 +1,4 @@
-import type { Point } from './geometry.js';
+import type { Point } from './geometry/geometry.js';
 
 const NAMESPACE = 'http://www.w3.org/2000/svg';
 

@@ -5,7 +5,7 @@ import { isDefaultTitle } from '../../model/figure/title.js';
 import { isSpare } from '../../model/index.js';
 import type { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { type ButtonLine, changeMembership } from '../../model/text-form/parser/button-line.js';
-import { minimumSize } from '../../panels/stage/geometry.js';
+import { minimumSize } from '../../panels/stage/geometry/geometry.js';
 import { drawingHost } from '../../shell/figure-frame.js';
 import { prepareForFigure } from '../../state/sources/recording-in-figure.js';
 import { runAhead } from '../../state/story/story.js';

@@ -2,7 +2,7 @@
 
 import { figureOf } from '../../element/attributes.js';
 import { type FigureOptions, showsTitle } from '../../model/figure/figure.js';
-import { MIN_FONT } from '../../panels/stage/spots.js';
+import { MIN_FONT } from '../../panels/stage/labels/spots.js';
 import { prepareForFigure } from '../../state/sources/recording-in-figure.js';
 import { runAhead } from '../../state/story/story.js';
 import { COLOURS } from '../../ui/graphics/palette.js';

@@ -1,6 +1,6 @@
 // The targets of a poster that takes taps. They keep a tap as the focus, which needs no script; element/early-tap.ts reads it.
 
-import { MIN_DISTANCE, type Point } from '../../panels/stage/geometry.js';
+import { MIN_DISTANCE, type Point } from '../../panels/stage/geometry/geometry.js';
 import { type Mark, n, path } from '../../ui/graphics/marks.js';
 import { at } from './ring/ring-part.js';
 

@@ -7,7 +7,7 @@ import { can, type Run } from '../../../engine/run.js';
 import { languageIn, loadStrings, type Strings } from '../../../i18n/index.js';
 import { COMMAND_EVENT, type Command } from '../../../model/commands/commands.js';
 import { type FigureOptions, viewsIn } from '../../../model/figure/figure.js';
-import { minimumSize } from '../../../panels/stage/geometry.js';
+import { minimumSize } from '../../../panels/stage/geometry/geometry.js';
 import * as stage from '../../../panels/stage/panel.js';
 import { fullFigureLook } from '../../../shell/application.js';
 import { runFrame, viewClasses } from '../../../shell/figure-frame.js';

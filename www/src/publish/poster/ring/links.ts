@@ -2,11 +2,11 @@
 
 import type { ClusterMembership } from '../../../model/cluster/membership.js';
 import { targetsOf } from '../../../model/figure/highlight.js';
-import { type Geometry, type Point, serverPosition } from '../../../panels/stage/geometry.js';
-import { APART, alongLink, linkPath, tip } from '../../../panels/stage/link-path.js';
-import { type Box, IMPORTANCE } from '../../../panels/stage/placement.js';
-import { alongWalls, MIN_FONT, sizeOf } from '../../../panels/stage/spots.js';
-import { between, distance } from '../../../panels/stage/walls.js';
+import { type Geometry, type Point, serverPosition } from '../../../panels/stage/geometry/geometry.js';
+import { APART, alongLink, linkPath, tip } from '../../../panels/stage/geometry/link-path.js';
+import { between, distance } from '../../../panels/stage/geometry/walls.js';
+import { type Box, IMPORTANCE } from '../../../panels/stage/labels/placement.js';
+import { alongWalls, MIN_FONT, sizeOf } from '../../../panels/stage/labels/spots.js';
 import { unlinkedServers } from '../../../ui/describe-server.js';
 import { n, type PathMark, path } from '../../../ui/graphics/marks.js';
 import { measure } from '../../../ui/graphics/text.js';

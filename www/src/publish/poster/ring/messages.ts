@@ -3,11 +3,11 @@
 import { hasMessage, reveals } from '../../../model/figure/highlight.js';
 import { type FrameMessage, KIND_NAMES } from '../../../model/index.js';
 import { messagesAtRest } from '../../../panels/stage/at-rest.js';
-import { type Geometry, lane } from '../../../panels/stage/geometry.js';
-import { bodyPath, lookOf } from '../../../panels/stage/message-mark.js';
-import { type Box, IMPORTANCE, overlap } from '../../../panels/stage/placement.js';
-import { around, MIN_FONT, sizeOf } from '../../../panels/stage/spots.js';
-import { between } from '../../../panels/stage/walls.js';
+import { type Geometry, lane } from '../../../panels/stage/geometry/geometry.js';
+import { between } from '../../../panels/stage/geometry/walls.js';
+import { type Box, IMPORTANCE, overlap } from '../../../panels/stage/labels/placement.js';
+import { around, MIN_FONT, sizeOf } from '../../../panels/stage/labels/spots.js';
+import { bodyPath, lookOf } from '../../../panels/stage/marks/message-mark.js';
 import { path } from '../../../ui/graphics/marks.js';
 import { measure } from '../../../ui/graphics/text.js';
 import { LIGHT } from '../colours.js';

@@ -1,8 +1,8 @@
 // What a poster's ring is made of.
 
-import type { Point } from '../../../panels/stage/geometry.js';
-import type { Box, Label } from '../../../panels/stage/placement.js';
-import { MIN_FONT } from '../../../panels/stage/spots.js';
+import type { Point } from '../../../panels/stage/geometry/geometry.js';
+import type { Box, Label } from '../../../panels/stage/labels/placement.js';
+import { MIN_FONT } from '../../../panels/stage/labels/spots.js';
 import type { Mark, Matrix, TextMark } from '../../../ui/graphics/marks.js';
 import { label } from '../view.js';
 

@@ -1,8 +1,8 @@
 // The state machines in a poster's ring.
 
 import { reveals } from '../../../model/figure/highlight.js';
-import type { Geometry } from '../../../panels/stage/geometry.js';
-import { type Box, IMPORTANCE } from '../../../panels/stage/placement.js';
+import type { Geometry } from '../../../panels/stage/geometry/geometry.js';
+import { type Box, IMPORTANCE } from '../../../panels/stage/labels/placement.js';
 import { sharedLines, stateSpots, valueTexts } from '../../../panels/stage/states.js';
 import { measure } from '../../../ui/graphics/text.js';
 import { entryText } from '../../../ui/request-text.js';

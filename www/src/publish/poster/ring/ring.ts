@@ -5,14 +5,20 @@ import { type ClusterMembership, type MemberStatus, readMembership } from '../..
 import { isOldLeader } from '../../../model/cluster/old-leaders.js';
 import { hasServer } from '../../../model/figure/highlight.js';
 import { appearance, type FrameServer } from '../../../model/index.js';
-import { layOutCaption } from '../../../panels/stage/caption.js';
 import { findPartitionGroups } from '../../../panels/stage/facts.js';
-import { type Geometry, layOut, layOutInPost, minimumSize, serverPosition } from '../../../panels/stage/geometry.js';
-import { fitInscriptions, hasLongName, type Inscriptions } from '../../../panels/stage/names.js';
-import { type Box, IMPORTANCE, placeLabels } from '../../../panels/stage/placement.js';
-import { circle, shapeOf, signOf } from '../../../panels/stage/server-shapes.js';
-import { MIN_FONT, outsideRing, termSpots } from '../../../panels/stage/spots.js';
-import { layOutPartition } from '../../../panels/stage/walls.js';
+import {
+  type Geometry,
+  layOut,
+  layOutInPost,
+  minimumSize,
+  serverPosition,
+} from '../../../panels/stage/geometry/geometry.js';
+import { layOutPartition } from '../../../panels/stage/geometry/walls.js';
+import { layOutCaption } from '../../../panels/stage/labels/caption.js';
+import { fitInscriptions, hasLongName, type Inscriptions } from '../../../panels/stage/labels/names.js';
+import { type Box, IMPORTANCE, placeLabels } from '../../../panels/stage/labels/placement.js';
+import { MIN_FONT, outsideRing, termSpots } from '../../../panels/stage/labels/spots.js';
+import { circle, shapeOf, signOf } from '../../../panels/stage/marks/server-shapes.js';
 import { describeServer } from '../../../ui/describe-server.js';
 import { box, type Mark, path } from '../../../ui/graphics/marks.js';
 import { measure } from '../../../ui/graphics/text.js';

@@ -5,7 +5,7 @@ import type { ClusterMembership, MemberStatus } from '../../../model/cluster/mem
 import { reveals } from '../../../model/figure/highlight.js';
 import { NO_FACTS } from '../../../model/stage-facts.js';
 import { NO_STATE, snapshotProgress } from '../../../panels/stage/facts.js';
-import { activityDetails, highlightedDetails, type ServerNotes } from '../../../panels/stage/server-mark.js';
+import { activityDetails, highlightedDetails, type ServerNotes } from '../../../panels/stage/marks/server-mark.js';
 import { markersOf } from '../../../state/queries/marker-feed.js';
 import { QuorumFinder } from '../../../state/queries/quorum-finder.js';
 import { dataOf } from '../clients.js';

@@ -1,0 +1,29 @@
+import { nothing, type SVGTemplateResult } from 'lit';
+import type { CoreStrings } from '../../../i18n/index.js';
+import type { Geometry } from '../geometry/geometry.js';
+import type { Box, Label, Placement, Spot } from './placement.js';
+import type { Measure } from './spots.js';
+
+/** A label that can draw itself at any of its spots. */
+export interface DrawnLabel extends Label {
+  /** A cache key that changes whenever the label's size does. */
+  content: string;
+  draw(spot: Spot): SVGTemplateResult;
+}
+
+/** What is needed to create the labels of a frame. */
+export interface LabelContext {
+  geometry: Geometry;
+  t: CoreStrings;
+  measure: Measure;
+  /** In a post, the top server says "term 2", and a client says that it is one. */
+  inPost?: boolean | undefined;
+  isOutsideRing(box: Box): boolean;
+  /** Always true during playback, so that labels do not jump away from passing messages. */
+  isClearOfMessages(box: Box): boolean;
+}
+
+export function drawLabel(label: DrawnLabel, placement: Placement): SVGTemplateResult | typeof nothing {
+  const spot = placement.get(label.key)?.spot;
+  return spot ? label.draw(spot) : nothing;
+}

@@ -1,0 +1,140 @@
+// Gives each label of the stage a spot where it covers no server and no other label.
+
+import type { Geometry, Point } from '../geometry/geometry.js';
+
+export interface Size {
+  width: number;
+  height: number;
+}
+
+/** A rectangle around its center. */
+export interface Box extends Point, Size {
+  /** The lines of text, for a label whose text depends on the spot. */
+  lines?: readonly string[];
+}
+
+/** One way to place a label. A client needs two boxes, and most labels one. */
+export type Spot = readonly [Box, ...Box[]];
+
+/** A label that finds no free spot takes one from less important labels, which then move or are left out. */
+export const IMPORTANCE = { extra: 0, detail: 1, client: 2, term: 3, highlighted: 4, role: 5 } as const;
+
+export interface Label {
+  key: string;
+  importance: number;
+  /** The candidate spots, best first. A spot that does not apply is `null`, so that the others keep their indexes. */
+  spots(placed: Placement): Iterable<Spot | null>;
+  /** Among the free spots, one whose boxes all pass this test is taken first. */
+  prefers?: ((box: Box) => boolean) | undefined;
+  /** The server that the label is attached to, and may overlap. */
+  server?: number;
+  /** If true, the label may cover a server's timer ring. */
+  isTight?: boolean;
+  /** If true, a label that was left out during playback stays out, so that it does not flicker. */
+  staysOut?: boolean;
+}
+
+interface Choice {
+  label: Label;
+  spot: Spot;
+  /** The index of `spot` among the label's spots. */
+  index: number;
+}
+
+/** The chosen spot for each label's key, or `null` if the label is left out. */
+export type Placement = ReadonlyMap<string, Choice | null>;
+
+export const overlap = (a: Box, b: Box): boolean =>
+  2 * Math.abs(a.x - b.x) < a.width + b.width - 0.1 && 2 * Math.abs(a.y - b.y) < a.height + b.height - 0.1;
+
+/** The distance from a point to the nearest point of a box. */
+export const distanceTo = (box: Box, { x, y }: Point): number =>
+  Math.hypot(Math.max(0, Math.abs(x - box.x) - box.width / 2), Math.max(0, Math.abs(y - box.y) - box.height / 2));
+
+/**
+ * Places the labels in their order. `controls` are buttons that lie over the stage. During playback, `before` is the placement
+ * of the last frame, and a label keeps its spot while that is free. Without it the result depends only on the labels.
+ */
+export function placeLabels(
+  labels: readonly Label[],
+  geometry: Geometry,
+  controls: readonly Box[],
+  before?: Placement,
+): Placement {
+  const placed = new Map<string, Choice | null>();
+  const taken = new Set<Choice>();
+  const collides = (spot: Spot, other: Choice) => spot.some((a) => other.spot.some((b) => overlap(a, b)));
+
+  /** The cost is 0 for a free spot, grows with the importance of the labels to displace, and is infinite if the spot is blocked. */
+  function costOf(label: Label, spot: Spot): number {
+    const isBlocked = (box: Box) =>
+      !isClearOnStage(box, label, geometry) || controls.some((control) => overlap(box, control));
+    if (spot.some(isBlocked)) return Number.POSITIVE_INFINITY;
+    let cost = 0;
+    for (const other of taken) {
+      if (!collides(spot, other)) continue;
+      if (other.label.importance >= label.importance) return Number.POSITIVE_INFINITY;
+      cost = Math.max(cost, other.label.importance + 1);
+    }
+    return cost;
+  }
+
+  function keep({ index }: Choice, label: Label): Choice | null {
+    let i = 0;
+    for (const spot of label.spots(placed)) {
+      if (i++ === index) return spot && costOf(label, spot) === 0 ? { label, spot, index } : null;
+    }
+    return null;
+  }
+
+  function choose(label: Label): Choice | null {
+    let best: Choice | null = null;
+    let least = Number.POSITIVE_INFINITY;
+    let index = -1;
+    for (const spot of label.spots(placed)) {
+      index++;
+      if (!spot) continue;
+      let cost = costOf(label, spot);
+      if (cost < least && label.prefers && !spot.every(label.prefers)) cost += 0.5;
+      // A role is never left out.
+      if (cost < least || (!best && label.importance === IMPORTANCE.role)) {
+        best = { label, spot, index };
+        least = cost;
+      }
+      if (cost === 0) break;
+    }
+    return best;
+  }
+
+  function put(label: Label): void {
+    const last = before?.get(label.key);
+    const choice = last === null && label.staysOut ? null : (last && keep(last, label)) || choose(label);
+    placed.set(label.key, choice);
+    if (!choice) return;
+    const isBelow = (other: Choice) => other.label.importance < label.importance && collides(choice.spot, other);
+    const displaced = label.importance === IMPORTANCE.extra ? [] : [...taken].filter(isBelow);
+    for (const other of displaced) {
+      taken.delete(other);
+      placed.delete(other.label.key);
+    }
+    taken.add(choice);
+    for (const other of displaced) put(other.label);
+  }
+
+  for (const label of labels) put(label);
+  return placed;
+}
+
+/** Whether a box is on the stage and clear of the servers. */
+function isClearOnStage(
+  box: Box,
+  { server, isTight }: Label,
+  { width, height, places, radius, timer }: Geometry,
+): boolean {
+  const [x, y] = [box.width / 2 - 0.1, box.height / 2 - 0.1];
+  if (box.x < x || box.y < y || box.x > width - x || box.y > height - y) return false;
+  // The corners of a leader's or a candidate's shape reach beyond the radius.
+  const reach = isTight ? radius * 1.08 : radius + timer;
+  for (const [id, center] of places) if (id !== server && distanceTo(box, center) < reach) return false;
+  return true;
+}

@@ -1,0 +1,111 @@
+// Generates the candidate positions of labels.
+
+import { type Geometry, lineHeight, type Point, type ServerPosition, serverPosition } from '../geometry/geometry.js';
+import { between, distance } from '../geometry/walls.js';
+import type { Box, Size, Spot } from './placement.js';
+
+/** The width of a text in pixels. */
+export type Measure = (text: string, size: number, isBold?: boolean) => number;
+
+/** The size of the smallest text on the stage. */
+export const MIN_FONT = 11;
+
+/** The size of a line of text, with a margin at each end. */
+export const sizeOf = (measure: Measure, text: string, font: number, isBold = false): Size => ({
+  width: measure(text, font, isBold) + 4,
+  height: lineHeight(font),
+});
+
+/** The baseline of a line whose middle is at `y`. */
+export const baseline = (y: number, font: number): string => (y + 0.35 * font).toFixed(1);
+
+/** The box, moved sideways until it is on the stage. */
+export const onStage = (box: Box, { width }: Geometry): Box => ({
+  ...box,
+  x: Math.max(box.width / 2, Math.min(box.x, width - box.width / 2)),
+});
+
+/** -1 in the left half of the ring, and otherwise 1. */
+export const outward = ({ x }: Point, { width, beside = 0 }: Geometry): number =>
+  x < (width - beside) / 2 - 1 ? -1 : 1;
+
+/** Spots at each of `distances` from a point: first below it (`first` = 1) or above it (-1), then opposite, beside and diagonal. */
+export function* around(
+  center: Point,
+  distances: readonly number[],
+  size: Omit<Box, 'x' | 'y'>,
+  first: number,
+  geometry: Geometry,
+): Generator<Spot> {
+  const out = outward(center, geometry);
+  const w = size.width / 2;
+  const h = size.height / 2;
+  const at = (dx: number, dy: number): Spot => [
+    onStage({ ...size, x: center.x + out * dx, y: center.y + first * dy }, geometry),
+  ];
+  for (const d of distances) {
+    for (const dy of [d + h, -d - h]) for (const dx of [0, w / 2, -w / 2]) yield at(dx, dy);
+    for (const side of [1, -1]) yield at(side * (d + w), 0);
+    for (const side of [1, -1]) for (const up of [1, -1]) yield at(side * (0.72 * d + w), up * (0.72 * d + h));
+  }
+}
+
+/** The four corners of a server, the outer ones first. `first` is -1 to begin at the top, and 1 at the bottom. */
+export function* corners(place: Point, size: Size, first: number, geometry: Geometry): Generator<Spot> {
+  const out = outward(place, geometry);
+  const dx = geometry.radius * 0.62 + 2 + size.width / 2;
+  const dy = geometry.radius * 0.6 + 4;
+  for (const side of [out, -out])
+    for (const up of [first, -first]) yield [{ ...size, x: place.x + side * dx, y: place.y + up * dy }];
+}
+
+/** Spots for a server's term. The top server tries the text `spelledOut` first, on its upper corners, where it covers no link. */
+export function* termSpots(
+  id: number,
+  text: string,
+  spelledOut: string | undefined,
+  { geometry, measure }: { geometry: Geometry; measure: Measure },
+): Generator<Spot> {
+  const place = serverPosition(geometry, id);
+  const spots = (line: string) => {
+    const size = { width: measure(line, MIN_FONT, true) + 10, height: MIN_FONT + 5, lines: [line] };
+    return [...corners(place, size, -1, geometry)];
+  };
+  const [top] = geometry.places.keys();
+  if (spelledOut && id === top) yield* spots(spelledOut).filter(([{ y }]) => y < place.y);
+  yield* spots(text);
+}
+
+/** Spots around a server, starting on the outside of the ring. */
+export function besideServer(place: ServerPosition, size: Omit<Box, 'x' | 'y'>, geometry: Geometry): Generator<Spot> {
+  const reach = geometry.radius + geometry.timer + 3;
+  return around(place, [reach, reach + 14], size, place.above ? -1 : 1, geometry);
+}
+
+/** Spots for a partition's name: first `at`, then along the walls and a little beyond their ends, and then around `at`. */
+export function* alongWalls(at: Point, size: Size, geometry: Geometry): Generator<Spot> {
+  yield [{ ...at, ...size }];
+  for (const part of [0, 0.3, 0.6, 0.9, 1.15])
+    for (const [from, to] of geometry.walls) yield [{ ...between(from, to, part), ...size }];
+  yield* around(at, [0, 16, 36], size, 1, geometry);
+}
+
+/** Returns a function that tests whether a box is outside the ring, where there are no links or messages. */
+export function outsideRing({ places, message }: Geometry): (box: Box) => boolean {
+  const points = [...places.values()];
+  const xs = points.map(({ x }) => x);
+  const ys = points.map(({ y }) => y);
+  const left = Math.min(...xs);
+  const right = Math.max(...xs);
+  const top = Math.min(...ys);
+  const bottom = Math.max(...ys);
+  // The ring is convex and runs clockwise, so a box is outside if it is beyond one of its edges or its bounds.
+  const isBeyond = ({ x, y, width, height }: Box, a: Point, b: Point) => {
+    const [nx, ny] = [(b.y - a.y) / distance(a, b), (a.x - b.x) / distance(a, b)];
+    return (x - a.x) * nx + (y - a.y) * ny - (Math.abs(nx) * width + Math.abs(ny) * height) / 2 > message / 2;
+  };
+  return (box) =>
+    Math.max(left - box.x, box.x - right) > box.width / 2 ||
+    Math.max(top - box.y, box.y - bottom) > box.height / 2 ||
+    points.some((a, i) => isBeyond(box, a, points[(i + 1) % points.length] as Point));
+}

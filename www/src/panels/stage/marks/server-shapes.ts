@@ -1,0 +1,56 @@
+// The outline of a server in each role, as a path around the origin.
+
+import type { Appearance } from '../../../model/index.js';
+
+export function shapeOf(look: Appearance, r: number): string {
+  switch (look) {
+    case 'leader':
+      return polygon(6, r * 1.16, Math.PI / 6);
+    case 'candidate':
+      return polygon(4, r * 1.16, 0);
+    case 'preCandidate':
+      return polygon(8, r * 1.02, Math.PI / 8);
+    default:
+      return circle(r);
+  }
+}
+
+export function signOf(look: Appearance, r: number): string {
+  const s = r * 0.26;
+  if (look === 'crashed') {
+    const d = r * 0.68;
+    return `M${-d} ${-d}L${d} ${d}M${d} ${-d}L${-d} ${d}`;
+  }
+  if (look === 'paused') {
+    const y = -r * 0.72;
+    return `M${-s * 0.6} ${y}V${y + s * 1.1}M${s * 0.6} ${y}V${y + s * 1.1}`;
+  }
+  return '';
+}
+
+export function circle(r: number): string {
+  return `M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`;
+}
+
+/** A polygon with softly rounded corners. */
+function polygon(corners: number, r: number, turn: number): string {
+  const point = (i: number) => {
+    const angle = turn + (2 * Math.PI * i) / corners - Math.PI / 2;
+    return { x: r * Math.cos(angle), y: r * Math.sin(angle) };
+  };
+  let path = '';
+  for (let i = 0; i < corners; i++) {
+    const before = point(i - 1);
+    const corner = point(i);
+    const after = point(i + 1);
+    const soft = 0.16;
+    const from = { x: corner.x + (before.x - corner.x) * soft, y: corner.y + (before.y - corner.y) * soft };
+    const to = { x: corner.x + (after.x - corner.x) * soft, y: corner.y + (after.y - corner.y) * soft };
+    path += `${i === 0 ? 'M' : 'L'}${formatCoordinate(from.x)} ${formatCoordinate(from.y)}Q${formatCoordinate(corner.x)} ${formatCoordinate(corner.y)} ${formatCoordinate(to.x)} ${formatCoordinate(to.y)}`;
+  }
+  return `${path}Z`;
+}
+
+export function formatCoordinate(value: number): string {
+  return value.toFixed(2);
+}
