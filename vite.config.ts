@@ -231,7 +231,11 @@ export default defineConfig({
             { name: 'built-in-runs', test: anyModule('state/sources/built-in-runs') },
             {
               name: 'playground',
-              test: anyModule('shell/playground', 'shell/recorded-figure', 'state/sources/recorded-figure'),
+              test: anyModule(
+                'element/shell/playground',
+                'element/looks/recorded-figure',
+                'state/sources/recorded-figure',
+              ),
             },
             { name: 'export', test: anyModule('engine/loading/module', 'engine/shapes', 'engine/formats/export') },
             { name: 'words', test: anyModule('i18n/en/core') },

@@ -61,7 +61,7 @@ export class RaftContrast extends Base {
   ];
 
   readonly #controller: Controller = new Controller(this, {
-    code: () => import('./shell/contrast.js'),
+    code: () => import('./element/looks/contrast.js'),
     poster: () => {
       const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
       root.replaceChildren(document.createElement('slot'));

@@ -138,9 +138,9 @@ export class RaftPlayground extends Base {
         : this.hasAttribute('challenge')
           ? import('./course/challenge/views/challenge.js')
           : needsNoApplication(this)
-            ? import('./shell/recorded-figure.js')
-            : import('./shell/application.js'),
-    moves: () => this.hasAttribute('allow') && import('./shell/playable.js'),
+            ? import('./element/looks/recorded-figure.js')
+            : import('./element/looks/application.js'),
+    moves: () => this.hasAttribute('allow') && import('./element/looks/playable.js'),
     preload: () => this.#controller.isLoaded || preload(this),
     poster: () => showPoster(this),
     source: (text) => sourceOf(this, text),

@@ -1,14 +1,14 @@
 // The Build page's right-hand pane: the learner's cluster in the playground's own views, as a recorded run and without wasm.
 
-import { allStyles } from '../../src/shell/application.js';
+import { allStyles } from '../../src/element/looks/application.js';
 import { NO_MARKUP } from '../../src/state/host.js';
 import { Workbench } from '../../src/state/workbench.js';
 import '../../src/engine/wording/catalog.js';
 import type { OwnFields } from '../../src/course/grader/events.js';
 import type { Failure, Recording, Source, Stage, Trial } from '../../src/course/grader/types.js';
+import { RenderScheduler } from '../../src/element/shell/scheduler.js';
 import { en } from '../../src/i18n/en/index.js';
 import { type Language, languageIn, loadStrings, type Strings } from '../../src/i18n/index.js';
-import { RenderScheduler } from '../../src/shell/scheduler.js';
 import { errorText } from '../../src/state/failure.js';
 import { Store } from '../../src/state/store.js';
 import { sheetOf } from '../../src/ui/sheet.js';

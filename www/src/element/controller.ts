@@ -1,11 +1,11 @@
 import type { FigureOptions } from '../model/figure/figure.js';
-import type { Kit } from '../shell/look.js';
-import type { Playground, PlaygroundOptions } from '../shell/playground.js';
 import type { Player } from '../state/playback/player.js';
 import { Requests, type RequestToken } from '../state/runs/requests.js';
 import type { Notify } from '../state/runs/run-monitor.js';
 import type { Source } from '../state/sources/source.js';
 import { languageOf, speedOf } from './attributes.js';
+import type { Kit } from './shell/look.js';
+import type { Playground, PlaygroundOptions } from './shell/playground.js';
 
 interface ShellModule {
   loadKit(language: string): Promise<Kit>;

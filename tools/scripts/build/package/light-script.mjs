@@ -64,7 +64,7 @@ export async function writeLightScript() {
           codeSplitting: {
             groups: [
               { name: 'script', test: anyModule('raft-playground') },
-              { name: 'figure', test: anyModule('shell/recorded-figure', 'i18n/numbers', 'i18n/ranges') },
+              { name: 'figure', test: anyModule('element/looks/recorded-figure', 'i18n/numbers', 'i18n/ranges') },
               {
                 name: 'drawings',
                 test: anyModule('panels/drawings/panel', 'panels/drawings/parts', 'panels/drawings/term-at'),

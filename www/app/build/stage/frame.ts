@@ -2,9 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { scriptedTest } from '../../../src/course/grader/tests.js';
+import type { FrameProps } from '../../../src/element/shell/look.js';
+import type { PanelName } from '../../../src/element/shell/registry.js';
 import { languageIn, type Strings } from '../../../src/i18n/index.js';
-import type { FrameProps } from '../../../src/shell/look.js';
-import type { PanelName } from '../../../src/shell/registry.js';
 import type { UiState } from '../../../src/state/ui-state.js';
 import { actionIcon } from '../../../src/ui/action-icons.js';
 import { isComposing } from '../../../src/util/key-event.js';

@@ -1,13 +1,13 @@
 import type { Action } from '../../../src/course/grader/types.js';
+import { allPanels, allStyles } from '../../../src/element/looks/application.js';
+import { commandsFor } from '../../../src/element/looks/application-keys.js';
+import type { Look } from '../../../src/element/shell/look.js';
+import type { RenderScheduler } from '../../../src/element/shell/scheduler.js';
+import { Shell } from '../../../src/element/shell/shell.js';
 import { languageIn, type Strings } from '../../../src/i18n/index.js';
 import { COMMAND_EVENT, type Command } from '../../../src/model/commands/commands.js';
 import { leaderOf } from '../../../src/model/index.js';
 import * as stage from '../../../src/panels/stage/panel.js';
-import { allPanels, allStyles } from '../../../src/shell/application.js';
-import { commandsFor } from '../../../src/shell/application-keys.js';
-import type { Look } from '../../../src/shell/look.js';
-import type { RenderScheduler } from '../../../src/shell/scheduler.js';
-import { Shell } from '../../../src/shell/shell.js';
 import type { Store } from '../../../src/state/store.js';
 import type { PanelContext, RunPanel } from '../../../src/ui/panel.js';
 import { dispatch } from '../../../src/ui/view.js';

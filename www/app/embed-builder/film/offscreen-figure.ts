@@ -1,8 +1,8 @@
 // A copy of the figure outside the viewport. It never plays: it is moved from place to place and drawn.
 
+import { captureDrawing, type FigureViews, waitForLayout } from '../../../src/element/shell/figure-export.js';
 import type { Story } from '../../../src/model/figure/story.js';
 import type { RaftPlayground } from '../../../src/raft-playground.js';
-import { captureDrawing, type FigureViews, waitForLayout } from '../../../src/shell/figure-export.js';
 import { errorText } from '../../../src/state/failure.js';
 import type { Store } from '../../../src/state/store.js';
 import type { Drawing, TextMark } from '../../../src/ui/graphics/marks.js';

@@ -1,6 +1,7 @@
 // Which parts of the package a recorded figure needs. It works in Node and in a page.
 
 import { figureOf, playsRecorded } from '../../element/attributes.js';
+import { drawingHost } from '../../element/looks/figure-frame.js';
 import { can } from '../../engine/run.js';
 import { displayOf } from '../../model/figure/display.js';
 import { type FigureOptions, viewsIn } from '../../model/figure/figure.js';
@@ -9,7 +10,6 @@ import { timeIn } from '../../model/figure/story.js';
 import type { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { buttonsIn } from '../../model/text-form/parser/button-line.js';
 import { mostRows } from '../../panels/stage/voters/room.js';
-import { drawingHost } from '../../shell/figure-frame.js';
 import { canServeFigure } from '../../state/sources/recording-in-figure.js';
 import type { Language } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';

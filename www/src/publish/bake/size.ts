@@ -1,12 +1,12 @@
 // Chooses the room that a baked figure needs for its whole run. element/size.css adds the parts up.
 
+import { drawingHost } from '../../element/looks/figure-frame.js';
 import { type FigureOptions, showsTitle, viewsIn } from '../../model/figure/figure.js';
 import { isDefaultTitle } from '../../model/figure/title.js';
 import { isSpare } from '../../model/index.js';
 import type { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { type ButtonLine, changeMembership } from '../../model/text-form/parser/button-line.js';
 import { minimumSize } from '../../panels/stage/geometry/geometry.js';
-import { drawingHost } from '../../shell/figure-frame.js';
 import { prepareForFigure } from '../../state/sources/recording-in-figure.js';
 import { runAhead } from '../../state/story/story.js';
 import { widthOf } from '../../ui/graphics/letters.js';

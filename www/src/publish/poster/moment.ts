@@ -1,5 +1,6 @@
 // Chooses the moment that a poster or a picture shows.
 
+import { matchPosition } from '../../element/shell/comparison.js';
 import { core as en } from '../../i18n/en/core.js';
 import { withNames } from '../../i18n/named.js';
 import { core as zh } from '../../i18n/zh/core.js';
@@ -9,7 +10,6 @@ import { captionHighlights, parseHighlight } from '../../model/figure/highlight.
 import { limitAt, momentAt, placeOf } from '../../model/figure/story.js';
 import { isDefaultTitle } from '../../model/figure/title.js';
 import type { RecordedRun } from '../../model/recorded/recorded-run.js';
-import { matchPosition } from '../../shell/comparison.js';
 import { prepareForFigure } from '../../state/sources/recording-in-figure.js';
 import { moveTo } from '../../state/story/pacing.js';
 import { pacedRun, runAhead } from '../../state/story/story.js';

@@ -1,10 +1,10 @@
 // Chooses and draws the views of a poster or a picture.
 
+import { drawingHost } from '../../element/looks/figure-frame.js';
 import { can } from '../../engine/run.js';
 import { type FigureOptions, type ViewName, viewsIn } from '../../model/figure/figure.js';
 import { isSpare } from '../../model/index.js';
 import { minimumSize } from '../../panels/stage/geometry/geometry.js';
-import { drawingHost } from '../../shell/figure-frame.js';
 import type { PictureProblem, Substitute } from '../picture/picture-problems.js';
 import { type Block, centred, column, EMPTY, isDrawn } from './blocks.js';
 import { drawRequests, requestsOf } from './clients.js';

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
+import { Announcer } from '../../element/shell/announcer.js';
 import { Cluster } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
-import { Announcer } from '../../shell/announcer.js';
 import { RunMonitor } from './run-monitor.js';
 
 afterEach(() => void vi.useRealTimers());

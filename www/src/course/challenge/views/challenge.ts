@@ -2,6 +2,12 @@
 
 import { signal } from '@preact/signals-core';
 import { html, nothing } from 'lit';
+import { fullFigureLook } from '../../../element/looks/application.js';
+import { runFrame, viewClasses } from '../../../element/looks/figure-frame.js';
+import { PANELS } from '../../../element/shell/lazy-panels.js';
+import type { FrameProps, Kit, Look } from '../../../element/shell/look.js';
+import { Playground, type PlaygroundOptions } from '../../../element/shell/playground.js';
+import type { PanelSet } from '../../../element/shell/registry.js';
 import type { BaselineRun } from '../../../engine/baseline-run.js';
 import { can, type Run } from '../../../engine/run.js';
 import { languageIn, loadStrings, type Strings } from '../../../i18n/index.js';
@@ -9,12 +15,6 @@ import { COMMAND_EVENT, type Command } from '../../../model/commands/commands.js
 import { type FigureOptions, viewsIn } from '../../../model/figure/figure.js';
 import { minimumSize } from '../../../panels/stage/geometry/geometry.js';
 import * as stage from '../../../panels/stage/panel.js';
-import { fullFigureLook } from '../../../shell/application.js';
-import { runFrame, viewClasses } from '../../../shell/figure-frame.js';
-import { PANELS } from '../../../shell/lazy-panels.js';
-import type { FrameProps, Kit, Look } from '../../../shell/look.js';
-import { Playground, type PlaygroundOptions } from '../../../shell/playground.js';
-import type { PanelSet } from '../../../shell/registry.js';
 import type { Source } from '../../../state/sources/source.js';
 import type { Store } from '../../../state/store.js';
 import { Workbench } from '../../../state/workbench.js';

@@ -1,19 +1,25 @@
 import { computed, effect, untracked } from '@preact/signals-core';
-import type { Run } from '../engine/run.js';
-import { displayOf } from '../model/figure/display.js';
-import { checkViews, type FigureOptions, showsText } from '../model/figure/figure.js';
-import { captionHighlights, type Highlight, NO_HIGHLIGHT, parseHighlight, reveals } from '../model/figure/highlight.js';
-import { momentAt } from '../model/figure/story.js';
-import { findTab, layoutOf } from '../model/tabs.js';
-import { loadModule, whileAlive } from '../state/failure.js';
-import type { Notify } from '../state/runs/run-monitor.js';
-import { findHome } from '../state/sharing/home.js';
-import type { Source } from '../state/sources/source.js';
-import { Store } from '../state/store.js';
-import { offerTour } from '../state/tour.js';
+import type { Run } from '../../engine/run.js';
+import { displayOf } from '../../model/figure/display.js';
+import { checkViews, type FigureOptions, showsText } from '../../model/figure/figure.js';
+import {
+  captionHighlights,
+  type Highlight,
+  NO_HIGHLIGHT,
+  parseHighlight,
+  reveals,
+} from '../../model/figure/highlight.js';
+import { momentAt } from '../../model/figure/story.js';
+import { findTab, layoutOf } from '../../model/tabs.js';
+import { loadModule, whileAlive } from '../../state/failure.js';
+import type { Notify } from '../../state/runs/run-monitor.js';
+import { findHome } from '../../state/sharing/home.js';
+import type { Source } from '../../state/sources/source.js';
+import { Store } from '../../state/store.js';
+import { offerTour } from '../../state/tour.js';
+import { secondRunLook } from '../looks/figure-look.js';
 import { Comparison } from './comparison.js';
 import type { FigureViews } from './figure-export.js';
-import { secondRunLook } from './figure-look.js';
 import { stopHandledKey } from './keyboard.js';
 import type { Kit, Look } from './look.js';
 import { followPageScheme } from './page-scheme.js';

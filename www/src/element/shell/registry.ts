@@ -1,13 +1,13 @@
-import type { Ability, Run } from '../engine/run.js';
-import { type CoreStrings, type PanelStrings, withPanelWords } from '../i18n/index.js';
-import { isSpareIn, withoutSpares } from '../model/cluster/spares.js';
-import * as caption from '../panels/figure/caption.js';
-import * as controls from '../panels/figure/controls.js';
-import * as status from '../panels/figure/status.js';
-import * as logs from '../panels/logs/panel.js';
-import { mountRing } from '../panels/stage/ring-panel.js';
-import type { PanelCommand } from '../state/commands.js';
-import type { Mount, PanelContext } from '../ui/panel.js';
+import type { Ability, Run } from '../../engine/run.js';
+import { type CoreStrings, type PanelStrings, withPanelWords } from '../../i18n/index.js';
+import { isSpareIn, withoutSpares } from '../../model/cluster/spares.js';
+import * as caption from '../../panels/figure/caption.js';
+import * as controls from '../../panels/figure/controls.js';
+import * as status from '../../panels/figure/status.js';
+import * as logs from '../../panels/logs/panel.js';
+import { mountRing } from '../../panels/stage/ring-panel.js';
+import type { PanelCommand } from '../../state/commands.js';
+import type { Mount, PanelContext } from '../../ui/panel.js';
 import type { PANELS } from './lazy-panels.js';
 import type { Panels } from './look.js';
 
@@ -37,11 +37,13 @@ export const FIGURE_PANELS = {
   caption: caption.mount,
   controls: controls.mount,
   status: status.mount,
-  drawing: async (context: PanelContext<CoreStrings>) => (await import('../panels/drawings/panel.js')).mount(context),
+  drawing: async (context: PanelContext<CoreStrings>) =>
+    (await import('../../panels/drawings/panel.js')).mount(context),
   diagram: async (context: PanelContext<CoreStrings>) =>
-    (await import('../panels/diagram/panel.js')).mountInFigure(context),
-  sequence: async (context: PanelContext<CoreStrings>) => (await import('../panels/sequence/panel.js')).mount(context),
-  help: lazy(() => import('../panels/help/panel.js')),
+    (await import('../../panels/diagram/panel.js')).mountInFigure(context),
+  sequence: async (context: PanelContext<CoreStrings>) =>
+    (await import('../../panels/sequence/panel.js')).mount(context),
+  help: lazy(() => import('../../panels/help/panel.js')),
 } satisfies Record<string, Mount<CoreStrings>>;
 
 export type PanelName = keyof typeof PANELS | 'title' | 'scenario' | 'sentence' | 'toolbar' | 'transport' | 'moves';

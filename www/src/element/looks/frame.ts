@@ -1,15 +1,15 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Strings } from '../i18n/index.js';
-import type { Command } from '../model/commands/commands.js';
-import { type Layout, layoutOf, TABS, type Tab, tabsOf } from '../model/tabs.js';
-import { minimumSize } from '../panels/stage/geometry/geometry.js';
-import type { Banner, Offer } from '../state/session/recent-runs.js';
-import { actionIcon } from '../ui/action-icons.js';
-import { backLabel } from '../ui/back-label.js';
-import { isComposing } from '../util/key-event.js';
+import type { Strings } from '../../i18n/index.js';
+import type { Command } from '../../model/commands/commands.js';
+import { type Layout, layoutOf, TABS, type Tab, tabsOf } from '../../model/tabs.js';
+import { minimumSize } from '../../panels/stage/geometry/geometry.js';
+import type { Banner, Offer } from '../../state/session/recent-runs.js';
+import { actionIcon } from '../../ui/action-icons.js';
+import { backLabel } from '../../ui/back-label.js';
+import { isComposing } from '../../util/key-event.js';
+import type { FrameProps } from '../shell/look.js';
+import type { PanelName } from '../shell/registry.js';
 import { banner } from './figure-frame.js';
-import type { FrameProps } from './look.js';
-import type { PanelName } from './registry.js';
 
 interface Props extends FrameProps {
   t: Strings;

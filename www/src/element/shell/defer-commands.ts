@@ -1,5 +1,5 @@
-import { COMMAND_EVENT, type Command } from '../model/commands/commands.js';
-import type { Store } from '../state/store.js';
+import { COMMAND_EVENT, type Command } from '../../model/commands/commands.js';
+import type { Store } from '../../state/store.js';
 import type { Shell } from './shell.js';
 
 const STEPPING: readonly Command['name'][] = [

@@ -1,7 +1,7 @@
 import { html, render } from 'lit';
-import type { CoreStrings } from '../i18n/index.js';
-import { View } from '../ui/view.js';
-import { copyText } from '../util/clipboard.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { View } from '../../ui/view.js';
+import { copyText } from '../../util/clipboard.js';
 
 export interface FatalState {
   message: string;

@@ -1,5 +1,5 @@
-import { COMMAND_EVENT, type Command } from '../model/commands/commands.js';
-import { dispatch } from '../ui/view.js';
+import { COMMAND_EVENT, type Command } from '../../model/commands/commands.js';
+import { dispatch } from '../../ui/view.js';
 
 /** So much of a tab's panel counts as in view, in pixels. */
 const ENOUGH = 240;

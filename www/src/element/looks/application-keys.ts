@@ -1,7 +1,7 @@
-import { ROLE, STATUS } from '../engine/frame.js';
-import type { Command } from '../model/commands/commands.js';
-import { layoutOf } from '../model/tabs.js';
-import { command, type KeyContext, type Press, playbackCommands } from './keyboard.js';
+import { ROLE, STATUS } from '../../engine/frame.js';
+import type { Command } from '../../model/commands/commands.js';
+import { layoutOf } from '../../model/tabs.js';
+import { command, type KeyContext, type Press, playbackCommands } from '../shell/keyboard.js';
 
 /** Like `playbackCommands`, but also handles the keys that change the run. */
 export function commandsFor(press: Press, situation: KeyContext): Command[] | null {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseHighlight } from '../model/figure/highlight.js';
-import { type MainView, mainViewOf } from '../model/lessons/main-view.js';
-import { minimumSize } from '../panels/stage/geometry/geometry.js';
+import { parseHighlight } from '../../model/figure/highlight.js';
+import { type MainView, mainViewOf } from '../../model/lessons/main-view.js';
+import { minimumSize } from '../../panels/stage/geometry/geometry.js';
 import { arrangeViews, minimumRoom } from './arrange-views.js';
 
 const PHONE = { width: 370, height: 297 };

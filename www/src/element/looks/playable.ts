@@ -1,13 +1,13 @@
 // The extra code that an element with `allow` downloads. The engine is loaded later.
 
-import { type AllowWord, checkAllow, parseAllow } from '../model/figure/allow.js';
-import { scriptIn } from '../model/figure/script-in-place.js';
-import { mountMoveCaption } from '../panels/figure/move-caption.js';
-import { mountMoves } from '../panels/figure/moves.js';
-import { mountPlayableRing } from '../panels/stage/playable-ring.js';
-import { ReaderMoves } from '../state/moves/reader-moves.js';
-import type { Store } from '../state/store.js';
-import type { Kit, Look } from './look.js';
+import { type AllowWord, checkAllow, parseAllow } from '../../model/figure/allow.js';
+import { scriptIn } from '../../model/figure/script-in-place.js';
+import { mountMoveCaption } from '../../panels/figure/move-caption.js';
+import { mountMoves } from '../../panels/figure/moves.js';
+import { mountPlayableRing } from '../../panels/stage/playable-ring.js';
+import { ReaderMoves } from '../../state/moves/reader-moves.js';
+import type { Store } from '../../state/store.js';
+import type { Kit, Look } from '../shell/look.js';
 
 /** Extends a kit, so that its figures offer the moves that the attribute `allow` names. */
 export const withMoves = (kit: Kit): Kit => ({

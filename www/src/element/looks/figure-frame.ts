@@ -1,11 +1,11 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { CoreStrings } from '../i18n/index.js';
-import { type FigureOptions, viewsIn } from '../model/figure/figure.js';
-import type { MainView } from '../model/lessons/main-view.js';
-import { isLoadFailure } from '../state/failure.js';
-import type { UiState } from '../state/ui-state.js';
-import type { FrameProps } from './look.js';
-import type { PanelName } from './registry.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { type FigureOptions, viewsIn } from '../../model/figure/figure.js';
+import type { MainView } from '../../model/lessons/main-view.js';
+import { isLoadFailure } from '../../state/failure.js';
+import type { UiState } from '../../state/ui-state.js';
+import type { FrameProps } from '../shell/look.js';
+import type { PanelName } from '../shell/registry.js';
 
 /** The panel that draws each view of a run. */
 export const VIEW_PANELS = {

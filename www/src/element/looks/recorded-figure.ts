@@ -1,15 +1,15 @@
 // What a recorded figure downloads: the store and the shell without `application.ts`.
 
 // Imported here because the run loader's lazy import would cost another round trip.
-import '../state/sources/recorded-figure.js';
-import { type CoreStrings, languageIn, loadStrings } from '../i18n/index.js';
-import type { FigureOptions } from '../model/figure/figure.js';
+import '../../state/sources/recorded-figure.js';
+import { type CoreStrings, languageIn, loadStrings } from '../../i18n/index.js';
+import type { FigureOptions } from '../../model/figure/figure.js';
+import type { Kit } from '../shell/look.js';
+import { createPanels, FIGURE_PANELS } from '../shell/registry.js';
+import { styles } from '../shell/styles.js';
 import { figureLook } from './figure-look.js';
-import type { Kit } from './look.js';
-import { createPanels, FIGURE_PANELS } from './registry.js';
-import { styles } from './styles.js';
 
-export { createPlayground } from './playground.js';
+export { createPlayground } from '../shell/playground.js';
 
 /** Used while an element that is no longer a figure waits for the application's code. */
 const FALLBACK_FIGURE: FigureOptions = {
@@ -24,7 +24,9 @@ const FALLBACK_FIGURE: FigureOptions = {
 
 /** This kit has only the strings that a figure needs. The others are loaded on demand. */
 export async function loadKit(language: string): Promise<Kit> {
-  const { core } = await (languageIn(language) === 'zh' ? import('../i18n/zh/core.js') : import('../i18n/en/core.js'));
+  const { core } = await (languageIn(language) === 'zh'
+    ? import('../../i18n/zh/core.js')
+    : import('../../i18n/en/core.js'));
   const strings: CoreStrings = { ...core, allWords: () => loadStrings(language) };
   return {
     t: strings,

@@ -1,11 +1,11 @@
-import figure from '../panels/figure/figure.css?inline';
-import logs from '../panels/logs/logs.css?inline';
-import ring from '../panels/stage/ring.css?inline';
-import base from '../ui/base.css?inline';
-import buttons from '../ui/buttons.css?inline';
-import scale from '../ui/scale.css?inline';
-import { sheetOf } from '../ui/sheet.js';
-import tokens from '../ui/tokens.css?inline';
+import figure from '../../panels/figure/figure.css?inline';
+import logs from '../../panels/logs/logs.css?inline';
+import ring from '../../panels/stage/ring.css?inline';
+import base from '../../ui/base.css?inline';
+import buttons from '../../ui/buttons.css?inline';
+import scale from '../../ui/scale.css?inline';
+import { sheetOf } from '../../ui/sheet.js';
+import tokens from '../../ui/tokens.css?inline';
 import fatal from './fatal.css?inline';
 import shared from './layout.css?inline';
 

@@ -1,11 +1,11 @@
-import type { Cluster } from '../engine.js';
-import { withPanelWords } from '../i18n/index.js';
-import type { Commands } from '../model/commands/commands.js';
-import { loadModule } from '../state/failure.js';
-import type { BranchStep } from '../state/runs/undo-stack.js';
-import type { Store } from '../state/store.js';
-import { moveTo, positionOf } from '../state/story/pacing.js';
-import { pacedRun } from '../state/story/story.js';
+import type { Cluster } from '../../engine.js';
+import { withPanelWords } from '../../i18n/index.js';
+import type { Commands } from '../../model/commands/commands.js';
+import { loadModule } from '../../state/failure.js';
+import type { BranchStep } from '../../state/runs/undo-stack.js';
+import type { Store } from '../../state/store.js';
+import { moveTo, positionOf } from '../../state/story/pacing.js';
+import { pacedRun } from '../../state/story/story.js';
 import { TEXT_INTERVAL_MS } from './scheduler.js';
 
 const MAX_FRAME_MS = 500;
@@ -41,7 +41,7 @@ export async function debug(store: Store, run: Cluster, shown: BranchStep, targe
   if (!isAt(shown.step)) return cancel();
   if (store.storyPlayer) store.storyPlayer.hasBegun = true;
   advise(t.debugLoading);
-  const { prepareDebugThis } = await loadModule(import('../devtools/debug-engine/debug-this.js'));
+  const { prepareDebugThis } = await loadModule(import('../../devtools/debug-engine/debug-this.js'));
   if (!isAt(shown.step)) return cancel();
   const prepared = await prepareDebugThis(run, target);
   if (!isAt(shown.step)) return cancel();

@@ -1,7 +1,7 @@
 // Decides which views of a lesson fit into a box, and where they go. All sizes are CSS pixels.
 
-import { MAIN_VIEWS, type MainView } from '../model/lessons/main-view.js';
-import { minimumSize } from '../panels/stage/geometry/geometry.js';
+import { MAIN_VIEWS, type MainView } from '../../model/lessons/main-view.js';
+import { minimumSize } from '../../panels/stage/geometry/geometry.js';
 
 export interface Room {
   width: number;

@@ -1,5 +1,5 @@
 import { effect } from '@preact/signals-core';
-import type { Scheduler } from '../state/playback/player.js';
+import type { Scheduler } from '../../state/playback/player.js';
 
 /** Text panels that are still dirty after this much of a frame wait for the next one. */
 const BUDGET_MS = 8;

@@ -1,8 +1,8 @@
 import { effect, untracked } from '@preact/signals-core';
-import type { Run } from '../engine/run.js';
-import { endOf, placeOf, type Story } from '../model/figure/story.js';
-import type { Store } from '../state/store.js';
-import { resolveMoment } from '../state/story/story.js';
+import type { Run } from '../../engine/run.js';
+import { endOf, placeOf, type Story } from '../../model/figure/story.js';
+import type { Store } from '../../state/store.js';
+import { resolveMoment } from '../../state/story/story.js';
 
 /** Keeps a second store, which shows the scenario without its rule, at the same moment as the first. */
 export class Comparison {

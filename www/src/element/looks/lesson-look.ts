@@ -2,20 +2,20 @@
 
 import { computed, signal, untracked } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit';
-import { atHead, can } from '../engine/run.js';
-import type { Strings } from '../i18n/index.js';
-import { type FigureOptions, viewsIn } from '../model/figure/figure.js';
-import { targetsOf } from '../model/figure/highlight.js';
-import { type Moment, momentAt } from '../model/figure/story.js';
-import { MAIN_VIEWS, type MainView, viewOf } from '../model/lessons/main-view.js';
-import type { Store } from '../state/store.js';
-import type { UiState } from '../state/ui-state.js';
-import { speedControl } from '../ui/controls/speed-control.js';
-import type { PanelContext } from '../ui/panel.js';
-import { dispatch } from '../ui/view.js';
+import { atHead, can } from '../../engine/run.js';
+import type { Strings } from '../../i18n/index.js';
+import { type FigureOptions, viewsIn } from '../../model/figure/figure.js';
+import { targetsOf } from '../../model/figure/highlight.js';
+import { type Moment, momentAt } from '../../model/figure/story.js';
+import { MAIN_VIEWS, type MainView, viewOf } from '../../model/lessons/main-view.js';
+import type { Store } from '../../state/store.js';
+import type { UiState } from '../../state/ui-state.js';
+import { speedControl } from '../../ui/controls/speed-control.js';
+import type { PanelContext } from '../../ui/panel.js';
+import { dispatch } from '../../ui/view.js';
+import type { FrameProps, Look } from '../shell/look.js';
 import { type Arrangement, arrangeViews, minimumRoom, type Room } from './arrange-views.js';
 import { drawingHost, figureFrame, VIEW_PANELS, viewFrame } from './figure-frame.js';
-import type { FrameProps, Look } from './look.js';
 
 type View = Exclude<keyof typeof VIEW_PANELS, 'sequence'>;
 

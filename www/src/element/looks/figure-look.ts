@@ -1,11 +1,11 @@
-import { can } from '../engine/run.js';
-import type { CoreStrings } from '../i18n/index.js';
-import { type FigureOptions, showsTitle, viewsIn } from '../model/figure/figure.js';
-import { hasEngine } from '../state/sources/has-engine.js';
-import type { Store } from '../state/store.js';
+import { can } from '../../engine/run.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { type FigureOptions, showsTitle, viewsIn } from '../../model/figure/figure.js';
+import { hasEngine } from '../../state/sources/has-engine.js';
+import type { Store } from '../../state/store.js';
+import { playbackCommands } from '../shell/keyboard.js';
+import type { Look, Panels } from '../shell/look.js';
 import { drawingHost, figureFrame, hasDrawing, runFrame, VIEW_PANELS } from './figure-frame.js';
-import { playbackCommands } from './keyboard.js';
-import type { Look, Panels } from './look.js';
 
 /** A figure: the views that its options name, a caption and one line of controls. */
 export function figureLook(

@@ -1,9 +1,9 @@
-import type { Command, Commands } from '../model/commands/commands.js';
-import type { Frame, Selection } from '../model/index.js';
-import type { Sheet } from '../model/sandbox.js';
-import type { Tab } from '../model/tabs.js';
-import { hasModifier, isComposing } from '../util/key-event.js';
-import { shortcutKey } from '../util/shortcut-key.js';
+import type { Command, Commands } from '../../model/commands/commands.js';
+import type { Frame, Selection } from '../../model/index.js';
+import type { Sheet } from '../../model/sandbox.js';
+import type { Tab } from '../../model/tabs.js';
+import { hasModifier, isComposing } from '../../util/key-event.js';
+import { shortcutKey } from '../../util/shortcut-key.js';
 
 /** The state that determines what a key does. */
 export interface KeyContext {

@@ -1,23 +1,23 @@
 // What `<raft-contrast>` adds to the store and the shell. No page with only Raft runs loads this.
 
-import type { BaselineRun } from '../engine/baseline-run.js';
-import { loadStrings, withPanelWords } from '../i18n/index.js';
-import css from '../panels/baseline/baseline.css?inline';
-import { stageLabels } from '../panels/baseline/labels.js';
-import { type BaselineStrings, panelOf } from '../panels/baseline/panel.js';
-import { eventList, inspector, status } from '../panels/baseline/side.js';
-import { toolbar } from '../panels/baseline/toolbar.js';
-import * as history from '../panels/history/panel.js';
-import * as stage from '../panels/stage/panel.js';
-import { openBaseline } from '../state/sources/contrast-source.js';
-import { Workbench } from '../state/workbench.js';
-import type { Mount } from '../ui/panel.js';
-import { sheetOf } from '../ui/sheet.js';
+import type { BaselineRun } from '../../engine/baseline-run.js';
+import { loadStrings, withPanelWords } from '../../i18n/index.js';
+import css from '../../panels/baseline/baseline.css?inline';
+import { stageLabels } from '../../panels/baseline/labels.js';
+import { type BaselineStrings, panelOf } from '../../panels/baseline/panel.js';
+import { eventList, inspector, status } from '../../panels/baseline/side.js';
+import { toolbar } from '../../panels/baseline/toolbar.js';
+import * as history from '../../panels/history/panel.js';
+import * as stage from '../../panels/stage/panel.js';
+import { openBaseline } from '../../state/sources/contrast-source.js';
+import { Workbench } from '../../state/workbench.js';
+import type { Mount } from '../../ui/panel.js';
+import { sheetOf } from '../../ui/sheet.js';
+import type { Kit } from '../shell/look.js';
+import { Playground, type PlaygroundOptions } from '../shell/playground.js';
+import type { PanelName } from '../shell/registry.js';
 import { allPanels, applicationLook, fullFigureLook } from './application.js';
 import { frame } from './frame.js';
-import type { Kit } from './look.js';
-import { Playground, type PlaygroundOptions } from './playground.js';
-import type { PanelName } from './registry.js';
 
 const PANELS = {
   stage: (context) => stage.mount(context, (run) => stageLabels(run as BaselineRun, context.t.baseline)),

@@ -1,56 +1,56 @@
 // The complete store and shell. Every element downloads this module, except a recorded figure.
 
-import '../i18n/en/index.js';
+import '../../i18n/en/index.js';
 import { computed } from '@preact/signals-core';
-import { loadStrings, type Strings } from '../i18n/index.js';
-import type { FigureOptions } from '../model/figure/figure.js';
-import { isSpare } from '../model/index.js';
-import { layoutOf } from '../model/tabs.js';
-import { collapsible } from '../panels/drawings/collapsible.js';
-import lesson from '../panels/figure/lesson.css?inline';
-import lessonTabs from '../panels/figure/lesson-tabs.css?inline';
-import untaught from '../panels/figure/untaught.css?inline';
-import logControls from '../panels/logs/controls.css?inline';
-import { controlsIn } from '../panels/logs/controls.js';
-import { lazyFolding } from '../panels/logs/folds/lazy.js';
-import { requestLines } from '../panels/logs/requests.js';
-import * as scenario from '../panels/scenario/panel.js';
-import scenarioCss from '../panels/scenario/scenario.css?inline';
-import * as title from '../panels/scenario/title.js';
-import * as sentence from '../panels/sentence/panel.js';
-import sentenceCss from '../panels/sentence/sentence.css?inline';
-import gestures from '../panels/stage/input/gestures.css?inline';
-import legend from '../panels/stage/legend.css?inline';
-import * as stage from '../panels/stage/panel.js';
-import * as toolbar from '../panels/toolbar/panel.js';
-import sheetsCss from '../panels/toolbar/sheets.css?inline';
-import toolbarCss from '../panels/toolbar/toolbar.css?inline';
-import * as transport from '../panels/transport/panel.js';
-import transportCss from '../panels/transport/transport.css?inline';
-import { hasCaptions, hasMoved } from '../state/moves/last-move.js';
-import { isSiteSandbox, showsSiteSandbox } from '../state/moves/stepping.js';
-import type { Store } from '../state/store.js';
-import { Workbench } from '../state/workbench.js';
-import menu from '../ui/controls/menu.css?inline';
-import controls from '../ui/controls.css?inline';
-import switches from '../ui/switch.css?inline';
+import { loadStrings, type Strings } from '../../i18n/index.js';
+import type { FigureOptions } from '../../model/figure/figure.js';
+import { isSpare } from '../../model/index.js';
+import { layoutOf } from '../../model/tabs.js';
+import { collapsible } from '../../panels/drawings/collapsible.js';
+import lesson from '../../panels/figure/lesson.css?inline';
+import lessonTabs from '../../panels/figure/lesson-tabs.css?inline';
+import untaught from '../../panels/figure/untaught.css?inline';
+import logControls from '../../panels/logs/controls.css?inline';
+import { controlsIn } from '../../panels/logs/controls.js';
+import { lazyFolding } from '../../panels/logs/folds/lazy.js';
+import { requestLines } from '../../panels/logs/requests.js';
+import * as scenario from '../../panels/scenario/panel.js';
+import scenarioCss from '../../panels/scenario/scenario.css?inline';
+import * as title from '../../panels/scenario/title.js';
+import * as sentence from '../../panels/sentence/panel.js';
+import sentenceCss from '../../panels/sentence/sentence.css?inline';
+import gestures from '../../panels/stage/input/gestures.css?inline';
+import legend from '../../panels/stage/legend.css?inline';
+import * as stage from '../../panels/stage/panel.js';
+import * as toolbar from '../../panels/toolbar/panel.js';
+import sheetsCss from '../../panels/toolbar/sheets.css?inline';
+import toolbarCss from '../../panels/toolbar/toolbar.css?inline';
+import * as transport from '../../panels/transport/panel.js';
+import transportCss from '../../panels/transport/transport.css?inline';
+import { hasCaptions, hasMoved } from '../../state/moves/last-move.js';
+import { isSiteSandbox, showsSiteSandbox } from '../../state/moves/stepping.js';
+import type { Store } from '../../state/store.js';
+import { Workbench } from '../../state/workbench.js';
+import menu from '../../ui/controls/menu.css?inline';
+import controls from '../../ui/controls.css?inline';
+import switches from '../../ui/switch.css?inline';
+import { deferDebuggedCommands } from '../shell/defer-commands.js';
+import { FileDrop } from '../shell/file-drop.js';
+import { PANELS } from '../shell/lazy-panels.js';
+import type { Kit, Look, Panels } from '../shell/look.js';
+import { createPanels, type PanelName, type PanelSet } from '../shell/registry.js';
+import { revealOpenedTabs } from '../shell/reveal.js';
+import { styles } from '../shell/styles.js';
 import layout from './application.css?inline';
 import { commandsFor, sandboxCommands } from './application-keys.js';
-import { deferDebuggedCommands } from './defer-commands.js';
 import { hasDrawing } from './figure-frame.js';
 import { figureLook } from './figure-look.js';
-import { FileDrop } from './file-drop.js';
 import { followHeight } from './follow-height.js';
 import { frame } from './frame.js';
-import { PANELS } from './lazy-panels.js';
 import { lessonLook, lessonSpeed } from './lesson-look.js';
-import type { Kit, Look, Panels } from './look.js';
-import { createPanels, type PanelName, type PanelSet } from './registry.js';
-import { revealOpenedTabs } from './reveal.js';
 import sandbox from './sandbox.css?inline';
-import { styles } from './styles.js';
 
-export { createPlayground } from './playground.js';
+export { createPlayground } from '../shell/playground.js';
 
 /** The stage in this set has menus and a legend, unlike that of a recorded figure. */
 const ALL_PANELS: PanelSet<Strings> = {
@@ -61,7 +61,7 @@ const ALL_PANELS: PanelSet<Strings> = {
   toolbar: toolbar.mount,
   stage: stage.mount,
   logs: (context) => PANELS.logs(context, controlsIn(context.t), lazyFolding(context), requestLines),
-  drawing: async (context) => (await import('../panels/drawings/panel.js')).mount(context, collapsible(context)),
+  drawing: async (context) => (await import('../../panels/drawings/panel.js')).mount(context, collapsible(context)),
   controls: (context) => PANELS.controls(context, () => lessonSpeed(context)),
   transport: transport.mount,
 };
