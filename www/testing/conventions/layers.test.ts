@@ -1,71 +1,96 @@
-// The parts of www/src import each other in one direction. docs/front-end.md describes them.
+// The folders of www/src import each other in one direction. www/README.md is the map.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix, sep } from 'node:path';
 import { expect, test } from 'vitest';
+import { at } from '../../../tools/scripts/build/paths.mjs';
 
-/** Each part may import those before it. An entry point belongs to the folder of its name, or else comes last. */
+/** Each folder may import those before it. The build writes `generated`. */
 const LAYERS = [
   'generated',
   'util',
-  'catalog',
-  'player',
   'engine',
-  'node',
-  'worker',
-  'workshop',
   'model',
-  'exercises',
-  'text-form',
-  'recorded',
-  'go-lab',
   'i18n',
   'moves',
   'narration',
-  'grader',
   'state',
-  'posts',
   'devtools',
-  'challenge',
   'ui',
   'panels',
-  'lessons',
-  'shell',
   'element',
-  'record-figure',
-  'markdown',
-  'bake',
+  'course',
+  'publish',
 ];
-/** The released `Cluster.export()` loads the workshop. */
-const EXCEPTIONS = ['engine/cluster.ts → workshop.js'];
 
-const ROOT = new URL('../../src/', import.meta.url);
+/** Each entry point, and the folder whose rank it has. */
+const ENTRY_POINTS: Record<string, string> = {
+  engine: 'engine',
+  node: 'engine',
+  workshop: 'engine',
+  devtools: 'devtools',
+  'raft-contrast': 'course',
+  'raft-playground': 'course',
+  build: 'course',
+  remark: 'publish',
+  'markdown-it': 'publish',
+};
+
+const MAX_MODULES = 25;
+
 const partOf = (path: string) => path.split(/[/.]/)[0] ?? '';
-const rankOf = (path: string) => (LAYERS.includes(partOf(path)) ? LAYERS.indexOf(partOf(path)) : LAYERS.length);
+const rankOf = (path: string) =>
+  LAYERS.indexOf((path.includes('/') ? null : ENTRY_POINTS[partOf(path)]) ?? partOf(path));
 
-const files = readdirSync(ROOT, { recursive: true, encoding: 'utf8' })
-  .map((file) => file.replaceAll(sep, '/'))
-  .filter((file) => file.endsWith('.ts') && !/\.test\.ts$|(^|\/)(testing|generated)\b/.test(file));
+const modulesIn = (folder: string) =>
+  readdirSync(at(folder), { recursive: true, encoding: 'utf8' })
+    .map((file) => file.replaceAll(sep, '/'))
+    .filter((file) => file.endsWith('.ts') && !/\.test\.ts$|^generated\//.test(file));
+
+const files = modulesIn('www/src').filter((file) => !/\/testing\b/.test(file));
 
 /** Imports of values and of types, re-exports and `import()`, without those of files outside the folder. */
 const imports = files.flatMap((file) =>
-  [...readFileSync(new URL(file, ROOT), 'utf8').matchAll(/\b(?:from|import)\s*\(?\s*['`](\.[^'`]+)/g)]
+  [...readFileSync(at('www/src', file), 'utf8').matchAll(/\b(?:from|import)\s*\(?\s*['`](\.[^'`]+)/g)]
     .map(([, path = '']) => ({ file, target: posix.join(posix.dirname(file), path) }))
     .filter(({ target }) => !target.startsWith('..')),
 );
 const named = (found: typeof imports) => [...new Set(found.map(({ file, target }) => `${file} → ${target}`))];
 
 test('every folder has a place among the layers', () => {
-  expect(files.filter((file) => file.includes('/') && !LAYERS.includes(partOf(file)))).toEqual([]);
+  const parts = (isFolder: boolean) => new Set(files.filter((file) => file.includes('/') === isFolder).map(partOf));
+  expect(parts(true)).toEqual(new Set(LAYERS.slice(1)));
+  expect(parts(false)).toEqual(new Set(Object.keys(ENTRY_POINTS)));
 });
 
 test('no part imports a later one', () => {
-  expect(named(imports.filter(({ file, target }) => rankOf(target) > rankOf(file)))).toEqual(EXCEPTIONS);
+  expect(imports.length).toBeGreaterThan(1000);
+  expect(named(imports.filter(({ file, target }) => rankOf(target) > rankOf(file)))).toEqual([]);
 });
 
 test('no panel imports another', () => {
-  const panelOf = (path: string) => /^panels\/([^/]+)\//.exec(path)?.[1];
+  const panelOf = (path: string) => /^panels\/((?:lab\/)?[^/]+)\//.exec(path)?.[1];
   const between = imports.filter(({ file, target }) => panelOf(file) && panelOf(target));
   expect(between.length).toBeGreaterThan(100);
   expect(named(between.filter(({ file, target }) => panelOf(file) !== panelOf(target)))).toEqual([]);
+});
+
+test('the rest of the model imports neither the text form nor recorded runs', () => {
+  const isFormat = (path: string) => /^model\/(text-form|recorded)\//.test(path);
+  const ofModel = imports.filter(({ file }) => file.startsWith('model/'));
+  expect(ofModel.some(({ target }) => isFormat(target))).toBe(true);
+  expect(named(ofModel.filter(({ file, target }) => !isFormat(file) && isFormat(target)))).toEqual([]);
+});
+
+test('the grader imports no other folder after the model', () => {
+  const ofGrader = imports.filter(({ file }) => file.startsWith('course/grader/'));
+  expect(ofGrader.length).toBeGreaterThan(100);
+  const isLater = (path: string) => rankOf(path) > LAYERS.indexOf('model') && partOf(path) !== 'course';
+  expect(named(ofGrader.filter(({ target }) => isLater(target)))).toEqual([]);
+});
+
+test.for(['www/src', 'www/app', 'www/e2e'])(`no folder of %s has more than ${MAX_MODULES} modules`, (top) => {
+  const folders = modulesIn(top).map((file) => posix.dirname(file));
+  const isFull = (folder: string) => folders.filter((it) => it === folder).length > MAX_MODULES;
+  expect([...new Set(folders)].filter(isFull)).toEqual([]);
 });
