@@ -6,7 +6,7 @@ import { type Language, loadStrings } from '../src/i18n/index.js';
 import type { Preset } from '../src/model/cluster/presets.js';
 import { leaderOf } from '../src/model/index.js';
 import { isCandidate } from '../src/model/reach/connectivity.js';
-import { direct } from '../src/moves/staging/direct.js';
+import { stageMove } from '../src/moves/staging/staging.js';
 import type { Caption } from '../src/publish/captions/annotations.js';
 import { annotateRun } from '../src/publish/captions/auto-captions.js';
 import { Operator } from '../src/state/moves/operator.js';
@@ -38,7 +38,7 @@ function act(run: Cluster, word: string, ids: number[]): void {
   const count = run.history({ limit: 1_000 }).length + 1;
   const request = { client: `c${count}`, key: 'x', ...(server && { server }) };
   if (word === 'play') run.advance(server);
-  else if (word === 'elect' || word === 'replicate' || word === 'splitVote') direct(run, { kind: word, server });
+  else if (word === 'elect' || word === 'replicate' || word === 'splitVote') stageMove(run, { kind: word, server });
   else if (word === 'crash' || word === 'restart' || word === 'pause' || word === 'timeout')
     run.act({ type: word, server });
   else if (word === 'write') run.act({ type: 'clientWrite', ...request, value: String(count) });

@@ -5,9 +5,9 @@ import type { Cluster, EventView } from '../src/engine.js';
 import { en } from '../src/i18n/en/index.js';
 import { zh } from '../src/i18n/zh/index.js';
 import { isRuleOn } from '../src/model/cluster/majority.js';
-import type { RecordedMove } from '../src/model/directed-move.js';
 import { Reach } from '../src/model/reach/reach.js';
-import { describeDirected } from '../src/narration/staging/describe.js';
+import type { RecordedMove } from '../src/model/staging-move.js';
+import { describeStaging } from '../src/narration/staging/describe.js';
 
 const numbers = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
 const sorted = (ids: Iterable<number>): number[] => [...new Set(ids)].sort((a, b) => a - b);
@@ -28,7 +28,7 @@ export function checkStagingFacts(run: Cluster, recorded: RecordedMove, place = 
       const match = new RegExp(`^${pattern.replace(/[#@%]/g, (sign) => PARTS[sign] ?? '')}\\.?$`).exec(text);
       return match !== null && holds(...match.slice(1));
     });
-  const english = describeDirected(run, recorded, en);
+  const english = describeStaging(run, recorded, en);
   expect(english, place).not.toEqual([]);
   const clauses = english.flatMap((sentence) => sentence.split(/: |, but /));
   expect
@@ -38,7 +38,7 @@ export function checkStagingFacts(run: Cluster, recorded: RecordedMove, place = 
     )
     .toEqual([]);
   // Chinese names the same servers and numbers, in its own order.
-  const chinese = describeDirected(run, recorded, zh);
+  const chinese = describeStaging(run, recorded, zh);
   expect(chinese.join(''), place).not.toMatch(/undefined|NaN/);
   const figures = (sentence: string): number[] => sorted(numbers(sentence));
   expect(chinese.map(figures), place).toEqual(english.map(figures));

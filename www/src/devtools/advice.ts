@@ -3,9 +3,9 @@
 import { serverId } from '../engine/references.js';
 import type { Cluster } from '../engine.js';
 import { en } from '../i18n/en/index.js';
-import type { RecordedMove } from '../model/directed-move.js';
 import { type Frame, leaderOf } from '../model/index.js';
-import { describeDirected } from '../narration/staging/describe.js';
+import type { RecordedMove } from '../model/staging-move.js';
+import { describeStaging } from '../narration/staging/describe.js';
 import { isManual } from './manual-delivery.js';
 import type { ConsoleServer } from './servers.js';
 import type { DebugTarget } from './target.js';
@@ -17,7 +17,7 @@ const MAX_COUNT = 1_000_000;
 export function warnIfFailed(cluster: Cluster, recorded: RecordedMove): void {
   const { move, outcome } = recorded;
   if (outcome === 'done') return;
-  const sentences = describeDirected(cluster, recorded, en);
+  const sentences = describeStaging(cluster, recorded, en);
   if (move.kind === 'splitVote' && outcome === 'leaderAlive')
     sentences.push("Call raft.crash('leader') or raft.isolate('leader') first.");
   else if (outcome === 'held' || (['gaveUp', 'noMajority'].includes(outcome) && isManual(cluster)))

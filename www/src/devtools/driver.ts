@@ -5,9 +5,9 @@ import type { FrameLink } from '../engine/frame.js';
 import * as shapes from '../engine/shapes.js';
 import type { Action, ActOutcome, Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
-import type { DirectedMove } from '../model/directed-move.js';
+import type { StagingMove } from '../model/staging-move.js';
 import { nextChange, type Stops } from '../moves/next-change/changes.js';
-import { direct } from '../moves/staging/direct.js';
+import { stageMove } from '../moves/staging/staging.js';
 import type { Breakpoints } from '../state/breakpoints.js';
 import { stepToChange } from '../state/moves/next-change.js';
 import type { Store } from '../state/store.js';
@@ -41,10 +41,10 @@ export class Driver {
   }
 
   /** A move cannot be resumed, so it runs past `breakOn`. */
-  stage(move: DirectedMove): void {
+  stage(move: StagingMove): void {
     storeOf(this.#target)?.replay?.finish();
     const cluster = this.#cluster;
-    this.#change(() => this.#breakpoints.move(cluster, () => warnIfFailed(cluster, direct(cluster, move))));
+    this.#change(() => this.#breakpoints.move(cluster, () => warnIfFailed(cluster, stageMove(cluster, move))));
   }
 
   nextChange(stops: Stops): void {

@@ -5,7 +5,7 @@ import { attach } from '../devtools.js';
 import { Cluster, RaftError } from '../engine.js';
 import { en } from '../i18n/en/index.js';
 import { nextChange } from '../moves/next-change/changes.js';
-import { direct } from '../moves/staging/direct.js';
+import { stageMove } from '../moves/staging/staging.js';
 import { describeStep } from '../narration/steps/describe-step.js';
 
 let warnings: string[];
@@ -92,7 +92,7 @@ test('elect and nextChange make the same run as the controls of the Sandbox', as
     expect(raft.elect(`S${server}`)).toContainEqual(expect.objectContaining({ kind: 'becomeLeader', server }));
     expect(raft.leader()).toBe(server);
     expect(raft.nextChange().at(-1)?.step).toBe(cluster.view().step);
-    direct(twin, { kind: 'elect', server });
+    stageMove(twin, { kind: 'elect', server });
     nextChange(twin);
     expect(cluster.traceHash()).toBe(twin.traceHash());
   }
@@ -136,7 +136,7 @@ test.for(['crash', 'isolate'] as const)('splitVote warns under a leader, and wor
       .map(({ role }) => role)
       .slice(1),
   ).toEqual(['candidate', 'candidate']);
-  direct(twin, { kind: 'splitVote' });
+  stageMove(twin, { kind: 'splitVote' });
   expect(cluster.traceHash()).toBe(twin.traceHash());
   expect(warnings).toHaveLength(1);
 });

@@ -1,4 +1,4 @@
-// Two notes bracket the actions of a directed move. Their texts are stored data: see docs/compatibility.md.
+// Two notes bracket the actions of a staging move. Their texts are stored data: see docs/compatibility.md.
 
 import type { Action, Marker } from './index.js';
 
@@ -8,7 +8,7 @@ export const NOTE_PREFIX = 'raft-move:';
 export const bracketOf = (action: Action): string | undefined =>
   action.type === 'note' ? /^raft-move:(begin|end) /.exec(action.text)?.[1] : undefined;
 
-/** Of a directed move, keeps only its last note, flagged `isMove`, and any violations. */
+/** Of a staging move, keeps only its last note, flagged `isMove`, and any violations. */
 export function foldMoves(markers: readonly Marker[]): Marker[] {
   const kept: (Marker & { isMove?: true })[] = [];
   let begin = -1;

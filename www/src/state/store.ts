@@ -26,7 +26,7 @@ import type { StoryPlayer } from './story/story-player.js';
 import { initialState, newRunView, type RunView, type UiState } from './ui-state.js';
 import type { Workbench } from './workbench.js';
 
-/** The replay of a directed move. `finish` jumps to its end. */
+/** The replay of a staging move. `finish` jumps to its end. */
 interface Replay {
   finish(): void;
 }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import type { DirectedMove } from '../../model/directed-move.js';
-import { direct } from '../../moves/staging/direct.js';
+import type { StagingMove } from '../../model/staging-move.js';
+import { stageMove } from '../../moves/staging/staging.js';
 import { eventOf, placeOf } from '../source.js';
 import { decisionOfMove } from './deciding-event.js';
 
 const electS1 = (cluster: Cluster): void => {
-  direct(cluster, { kind: 'elect', server: 1 });
+  stageMove(cluster, { kind: 'elect', server: 1 });
   cluster.advance(100);
 };
 
@@ -19,7 +19,7 @@ function leaveS3Behind(cluster: Cluster): void {
   cluster.restart(3);
 }
 
-const CASES: [string, (cluster: Cluster) => unknown, DirectedMove, object][] = [
+const CASES: [string, (cluster: Cluster) => unknown, StagingMove, object][] = [
   ['an election', () => {}, { kind: 'elect', server: 2 }, { kind: 'becomeLeader', server: 2 }],
   ['a transfer', electS1, { kind: 'elect', server: 2 }, { kind: 'becomeLeader', server: 2 }],
   [
@@ -46,7 +46,7 @@ const CASES: [string, (cluster: Cluster) => unknown, DirectedMove, object][] = [
 test.for(CASES)('the event that decided %s has a line of Rust', async ([, prepare, move, expected]) => {
   using cluster = await Cluster.create({ servers: 3, seed: 4 });
   prepare(cluster);
-  const { begin, end } = direct(cluster, move);
+  const { begin, end } = stageMove(cluster, move);
   cluster.advance(500);
   const { event } = decisionOfMove(cluster, end) as { event: number };
   expect(eventOf(cluster, event)).toMatchObject(expected);
@@ -58,8 +58,8 @@ test.for(CASES)('the event that decided %s has a line of Rust', async ([, prepar
 test('a move without such an event leads to its last action, and an empty one to nothing', async () => {
   using cluster = await Cluster.create({ servers: 3, seed: 4 });
   electS1(cluster);
-  expect(decisionOfMove(cluster, direct(cluster, { kind: 'elect', server: 1 }).end)).toBeUndefined();
+  expect(decisionOfMove(cluster, stageMove(cluster, { kind: 'elect', server: 1 }).end)).toBeUndefined();
   cluster.propose(1, 'x=1');
-  const { end } = direct(cluster, { kind: 'replicate', server: 1 });
+  const { end } = stageMove(cluster, { kind: 'replicate', server: 1 });
   expect(decisionOfMove(cluster, end)).toEqual({ step: end - 1 });
 });

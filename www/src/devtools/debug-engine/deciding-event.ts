@@ -3,9 +3,9 @@
 import type { Cluster, EventView } from '../../engine.js';
 import { eventOfRule, explainStep } from '../../model/algorithm/explain.js';
 import type { Commands } from '../../model/commands/commands.js';
-import type { RecordedMove } from '../../model/directed-move.js';
 import { isVisibleStep, stateAt } from '../../model/events/step-events.js';
-import { directedMoves } from '../../moves/staging/recorded.js';
+import type { RecordedMove } from '../../model/staging-move.js';
+import { stagingMoves } from '../../moves/staging/recorded.js';
 
 type Decided = Extract<Commands['debug'], { event: number }>;
 
@@ -20,7 +20,7 @@ export function decisionOfStep(cluster: Cluster, step: number): Decided | undefi
 
 /** The event that decided the move that ends at `step`, or else its last step that shows something. `undefined` if there is neither. */
 export function decisionOfMove(cluster: Cluster, step: number): Commands['debug'] | undefined {
-  const recorded = directedMoves(cluster).find(({ end }) => end === step);
+  const recorded = stagingMoves(cluster).find(({ end }) => end === step);
   if (!recorded) return undefined;
   const event = decidingEvent(cluster, recorded);
   if (event) return { event: event.id };

@@ -4,7 +4,7 @@ import type { Shell } from './shell.js';
 
 const STEPPING: readonly Command['name'][] = [
   'act',
-  'direct',
+  'stagingMove',
   'stepOnce',
   'stepToChange',
   'addServer',

@@ -90,7 +90,7 @@ export const createPanels = <T extends CoreStrings>(t: T, shared: PanelSet<T>, o
 /** The panel that handles each command that is not in the store's command table. */
 export const COMMAND_OWNERS: Record<Exclude<PanelCommand, 'figure' | 'debug'>, PanelName> = {
   write: 'toolbar',
-  direct: 'sentence',
+  stagingMove: 'sentence',
   stepToChange: 'transport',
   serverMenu: 'stage',
   editLink: 'inspect',

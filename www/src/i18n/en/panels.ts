@@ -3,7 +3,6 @@ import type { Finding } from '../../model/findings.js';
 import type { Fact } from '../../model/index.js';
 import { stepIntoKey, stepOutKey } from '../../util/debugger-keys.js';
 import { diagnosis } from './diagnosis.js';
-import { directing } from './directing.js';
 import { findingInEnglish } from './findings.js';
 import { givenLogs } from './given-logs.js';
 import { branches } from './panels/branches.js';
@@ -15,6 +14,7 @@ import { chaos, explorer, lab } from './panels/lab.js';
 import { metrics } from './panels/metrics.js';
 import { share } from './panels/share.js';
 import { violations } from './panels/violations.js';
+import { staging } from './staging.js';
 
 /** Strings of the lazily loaded panels. They are downloaded with the first such panel. */
 export const panelWords = {
@@ -23,7 +23,7 @@ export const panelWords = {
   messagesLabel: 'Messages in flight',
   noMessages: 'No message is in flight.',
   eventsLabel: 'Events, newest first',
-  moveNote: directing.note,
+  moveNote: staging.note,
   noEvents: 'Nothing has happened yet.',
   showDetails: 'Disk and timers',
   showMessages: 'Messages',

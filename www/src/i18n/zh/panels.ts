@@ -4,7 +4,6 @@ import { stepIntoKey, stepOutKey } from '../../util/debugger-keys.js';
 import type { PanelWords } from '../index.js';
 import { chineseAction } from './actions.js';
 import { diagnosis } from './diagnosis.js';
-import { directing } from './directing.js';
 import { chineseFact } from './facts.js';
 import { findingInChinese } from './findings.js';
 import { givenLogs } from './given-logs.js';
@@ -17,6 +16,7 @@ import { chaos, explorer, lab } from './panels/lab.js';
 import { metrics } from './panels/metrics.js';
 import { share } from './panels/share.js';
 import { violations } from './panels/violations.js';
+import { staging } from './staging.js';
 
 /** 面板、帮助和文件所用的文字，首次打开其中之一时才加载。 */
 export const panelWords: PanelWords = {
@@ -25,7 +25,7 @@ export const panelWords: PanelWords = {
   messagesLabel: '在途消息',
   noMessages: '没有在途消息。',
   eventsLabel: '事件，最新的在前',
-  moveNote: directing.note,
+  moveNote: staging.note,
   noEvents: '还没有事件。',
   showDetails: '磁盘与定时器',
   showMessages: '消息与心跳',

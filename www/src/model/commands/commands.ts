@@ -1,7 +1,6 @@
 import type { Place } from '../algorithm/anchors.js';
 import type { HistoryFile } from '../clients/history-file.js';
 import type { Preset } from '../cluster/presets.js';
-import type { DirectedMove } from '../directed-move.js';
 import type { Action, Selection } from '../index.js';
 import type { BreakpointCommand } from '../lab/breakpoints.js';
 import type { ChaosCommand } from '../lab/chaos.js';
@@ -9,6 +8,7 @@ import type { ExplorerCommand } from '../lab/explorer.js';
 import type { OpenScenarioCommand } from '../lab/found-run.js';
 import type { MembershipGoal, Sheet } from '../sandbox.js';
 import type { Selected } from '../selection.js';
+import type { StagingMove } from '../staging-move.js';
 import type { Layout, Tab } from '../tabs.js';
 import type { AuthorCommand } from './author-command.js';
 import type { FigureCommand } from './figure-command.js';
@@ -18,7 +18,7 @@ import type { ShareCommand } from './share-command.js';
 export interface Commands {
   act: Action;
   /** Make leader, Replicate only here or Split vote. With `crashesLeader`, an ordinary crash precedes the move. */
-  direct: DirectedMove & { crashesLeader?: boolean };
+  stagingMove: StagingMove & { crashesLeader?: boolean };
   select: Selection;
   /** Draws the reason behind something, or closes that drawing. */
   focus: Selected | null;

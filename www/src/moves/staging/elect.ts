@@ -3,12 +3,12 @@
 import { ROLE } from '../../engine/frame.js';
 import { isVoter } from '../../model/cluster/configurations.js';
 import { isRuleOn } from '../../model/cluster/majority.js';
-import type { MoveResult } from '../../model/directed-move.js';
 import type { FrameServer } from '../../model/index.js';
 import { hasLeases } from '../../model/milestones/index.js';
 import { compareLogs, isUp } from '../../model/reach/connectivity.js';
-import { type Director, result } from './director.js';
+import type { MoveResult } from '../../model/staging-move.js';
 import { leaderFor, whyNotOffered } from './offer.js';
+import { result, type StagingDriver } from './staging-driver.js';
 
 /** A server may need one election to learn the current term, and messages may be lost. */
 const MAX_ATTEMPTS = 6;
@@ -16,24 +16,24 @@ const MAX_ATTEMPTS = 6;
 const leads = (server: FrameServer): boolean => isUp(server) && server.role === ROLE.leader;
 
 /** Stops at the step where the server wins. One that cannot win still campaigns, so that the user sees it fail. */
-export function elect(director: Director, server: FrameServer): MoveResult {
-  const { run } = director;
-  for (let attempt = 0; attempt < MAX_ATTEMPTS && !director.isSpent; attempt++) {
+export function elect(driver: StagingDriver, server: FrameServer): MoveResult {
+  const { run } = driver;
+  for (let attempt = 0; attempt < MAX_ATTEMPTS && !driver.isSpent; attempt++) {
     const since = run.frame().header.events;
-    const leader = leaderFor(director.survey(server), server);
+    const leader = leaderFor(driver.survey(server), server);
     if (leader) {
       // A hopeless transfer would only depose the leader.
-      if (!findObstacle(director, server)) transfer(director, leader, server);
-    } else if (!awaitVoters(director, server)) {
+      if (!findObstacle(driver, server)) transfer(driver, leader, server);
+    } else if (!awaitVoters(driver, server)) {
       if (!leads(server)) continue;
-    } else if (director.mayTimeOut(server)) campaign(director, server);
-    else return findObstacle(director, server) ?? result('lease');
+    } else if (driver.mayTimeOut(server)) campaign(driver, server);
+    else return findObstacle(driver, server) ?? result('lease');
 
     if (leads(server)) {
-      director.protectWinner(server);
+      driver.protectWinner(server);
       return result('done');
     }
-    const obstacle = findObstacle(director, server);
+    const obstacle = findObstacle(driver, server);
     if (!obstacle && run.experiment.cluster.network?.manual) break;
     // Voters check the term before the log, so they may not have given their real reason yet.
     const wasOutdated = run
@@ -41,26 +41,26 @@ export function elect(director: Director, server: FrameServer): MoveResult {
       .some(({ kind, data }) => kind === 'voteDenied' && ['staleTerm', 'alreadyVoted'].includes(data.reason.type));
     if (obstacle && !(obstacle.outcome === 'logBehind' && wasOutdated)) return obstacle;
   }
-  return findObstacle(director, server) ?? result(director.hasHeldMessage(server) ? 'held' : 'gaveUp');
+  return findObstacle(driver, server) ?? result(driver.hasHeldMessage(server) ? 'held' : 'gaveUp');
 }
 
-function transfer(director: Director, leader: FrameServer, server: FrameServer): void {
+function transfer(driver: StagingDriver, leader: FrameServer, server: FrameServer): void {
   const isOver = (): boolean => leads(server) || !leads(leader);
   const isReady = (): boolean =>
-    leader.transferTarget === 0 && (!hasLeases(director.run) || director.isClockRunning(server));
-  if (!director.runUntil(() => isOver() || isReady(), 2) || isOver()) return;
-  director.run.act({ type: 'transferLeadership', server: leader.id, target: server.id });
-  director.runUntil(
-    () => leads(server) || !(leader.transferTarget || director.isVoting()),
+    leader.transferTarget === 0 && (!hasLeases(driver.run) || driver.isClockRunning(server));
+  if (!driver.runUntil(() => isOver() || isReady(), 2) || isOver()) return;
+  driver.run.act({ type: 'transferLeadership', server: leader.id, target: server.id });
+  driver.runUntil(
+    () => leads(server) || !(leader.transferTarget || driver.isVoting()),
     4,
-    () => director.dropRivalRequests([server]),
+    () => driver.dropRivalRequests([server]),
   );
 }
 
 /** Waits until the voters would answer the server. Returns `false` if a leader has come or gone meanwhile. */
-function awaitVoters(director: Director, server: FrameServer): boolean {
-  const { network, run } = director;
-  const voters = votersOf(director, server).filter((voter) => !director.network.hearsLeader(voter));
+function awaitVoters(driver: StagingDriver, server: FrameServer): boolean {
+  const { network, run } = driver;
+  const voters = votersOf(driver, server).filter((voter) => !driver.network.hearsLeader(voter));
   // Such a leader will soon step down, which releases its followers.
   const isDoomed = (leader: FrameServer): boolean =>
     network.inLaterTerm(leader).length > 0 || (!network.hasQuorum(leader) && isRuleOn(run, 'checkQuorum'));
@@ -68,34 +68,34 @@ function awaitVoters(director: Director, server: FrameServer): boolean {
   const awaitsStepDown = needsFollowers && network.leaders.some(isDoomed);
   const hasChanged = (): boolean => run.frame().servers.some((one) => leads(one) !== network.leaders.includes(one));
   const isReady = (): boolean =>
-    voters.every((voter) => director.isFree(voter)) &&
-    director.isClockRunning(server) &&
-    director.mayTimeOut(server) &&
-    !director.isVoting();
-  director.runUntil(
+    voters.every((voter) => driver.isFree(voter)) &&
+    driver.isClockRunning(server) &&
+    driver.mayTimeOut(server) &&
+    !driver.isVoting();
+  driver.runUntil(
     () => hasChanged() || (!awaitsStepDown && isReady()),
     3,
-    () => director.dropRivalRequests([server]),
+    () => driver.dropRivalRequests([server]),
   );
   return !hasChanged();
 }
 
-function campaign(director: Director, server: FrameServer): void {
-  director.timeOut(server);
-  director.runUntil(
-    () => leads(server) || !director.isVoting(),
+function campaign(driver: StagingDriver, server: FrameServer): void {
+  driver.timeOut(server);
+  driver.runUntil(
+    () => leads(server) || !driver.isVoting(),
     4,
-    () => director.dropRivalRequests([server]),
+    () => driver.dropRivalRequests([server]),
   );
 }
 
-const votersOf = ({ network }: Director, server: FrameServer): FrameServer[] =>
+const votersOf = ({ network }: StagingDriver, server: FrameServer): FrameServer[] =>
   network.reachedBy(server).filter(({ id }) => isVoter(network.configurationOf(server), id));
 
 /** Why further attempts would fail too. */
-function findObstacle(director: Director, server: FrameServer): MoveResult | undefined {
-  const { run } = director;
-  const network = director.survey(server);
+function findObstacle(driver: StagingDriver, server: FrameServer): MoveResult | undefined {
+  const { run } = driver;
+  const network = driver.survey(server);
   const refusal = whyNotOffered(run, { kind: 'elect', server: server.id }, network);
   if (refusal) return result(refusal);
   const leader = leaderFor(network, server);
@@ -104,9 +104,9 @@ function findObstacle(director: Director, server: FrameServer): MoveResult | und
     const { have, need } = network.tally(servers, network.configurationOf(leader ?? server));
     return have >= need;
   };
-  if (!isQuorum(group)) return result(director.hasHeldMessage(server) ? 'held' : 'noMajority');
+  if (!isQuorum(group)) return result(driver.hasHeldMessage(server) ? 'held' : 'noMajority');
   if (leader) return undefined;
-  const voters = votersOf(director, server).filter((voter) => voter !== server);
+  const voters = votersOf(driver, server).filter((voter) => voter !== server);
   const newer = voters.filter((voter) => compareLogs(voter, server) > 0);
   const willing = group.filter((one) => !newer.includes(one) || !isRuleOn(run, 'electionRestriction'));
   if (!isQuorum(willing)) return result('logBehind', newer);

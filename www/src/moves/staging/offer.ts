@@ -1,13 +1,13 @@
-// Which directed moves apply. The menus need this before the moves themselves are downloaded.
+// Which staging moves apply. The menus need this before the moves themselves are downloaded.
 
 import { ROLE } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import { mayCampaign } from '../../model/cluster/campaigns.js';
 import { isMember, isVoter } from '../../model/cluster/configurations.js';
-import type { DirectedMove, MoveOutcome } from '../../model/directed-move.js';
 import type { FrameServer } from '../../model/index.js';
 import { compareLogs, isUp } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
+import type { MoveOutcome, StagingMove } from '../../model/staging-move.js';
 
 /** The latest leader that a server can follow, which may be the server itself. */
 export const leaderFor = (network: Reach, { id }: FrameServer): FrameServer | undefined =>
@@ -16,7 +16,7 @@ export const leaderFor = (network: Reach, { id }: FrameServer): FrameServer | un
   );
 
 /** Why a move is not offered. One that is offered may still fail, and then shows why. */
-export function whyNotOffered(run: Run, move: DirectedMove, network = new Reach(run)): MoveOutcome | undefined {
+export function whyNotOffered(run: Run, move: StagingMove, network = new Reach(run)): MoveOutcome | undefined {
   if (move.kind === 'splitVote') {
     if (network.leader) return 'leaderAlive';
     return network.voters.filter((voter) => network.hasQuorum(voter)).length < 2 ? 'noMajority' : undefined;
@@ -35,7 +35,7 @@ export function whyNotOffered(run: Run, move: DirectedMove, network = new Reach(
 }
 
 /** Whether the page offers a move. It offers no election to a removed server, although the console may try one. */
-export function isOffered(run: Run, move: DirectedMove): boolean {
+export function isOffered(run: Run, move: StagingMove): boolean {
   const network = new Reach(run);
   const isRemoved = move.kind === 'elect' && network.membership.servers[move.server - 1]?.exit === 'removed';
   return !isRemoved && !whyNotOffered(run, move, network);

@@ -1,8 +1,8 @@
 import type { Run } from '../../engine/run.js';
-import { type RecordedMove, readMoveNote } from '../../model/directed-move.js';
+import { type RecordedMove, readMoveNote } from '../../model/staging-move.js';
 
-/** The directed moves of the current branch. One that a fork has cut short is left out: its actions count singly. */
-export function directedMoves(run: Run): RecordedMove[] {
+/** The staging moves of the current branch. One that a fork has cut short is left out: its actions count singly. */
+export function stagingMoves(run: Run): RecordedMove[] {
   const moves: RecordedMove[] = [];
   const exists = (id: number): boolean => id <= run.frame().header.servers;
   let begin: number | undefined;

@@ -1,21 +1,21 @@
 // Replicate only here.
 
 import { MESSAGE_KIND, ROLE } from '../../engine/frame.js';
-import type { MoveResult } from '../../model/directed-move.js';
 import type { FrameMessage, FrameServer } from '../../model/index.js';
 import { compareLogs, isUp } from '../../model/reach/connectivity.js';
-import { type Director, result } from './director.js';
+import type { MoveResult } from '../../model/staging-move.js';
 import { leaderFor } from './offer.js';
+import { result, type StagingDriver } from './staging-driver.js';
 
 /**
  * Drops the leader's entries on their way to the others, until the server has them all on its disk. If the server is the
  * leader, it also waits until they have been sent to each follower.
  */
-export function replicate(director: Director, server: FrameServer): MoveResult {
-  const leader = leaderFor(director.network, server);
+export function replicate(driver: StagingDriver, server: FrameServer): MoveResult {
+  const leader = leaderFor(driver.network, server);
   if (!leader) return result('noLeader');
-  const network = director.survey(leader);
-  const beginMs = director.run.frame().header.timeMs;
+  const network = driver.survey(leader);
+  const beginMs = driver.run.frame().header.timeMs;
   const isForOthers = ({ from, to, kind, entries }: FrameMessage): boolean =>
     from === leader.id &&
     to !== server.id &&
@@ -23,19 +23,19 @@ export function replicate(director: Director, server: FrameServer): MoveResult {
   const isStored = (): boolean =>
     compareLogs(server, leader) === 0 && server.pendingWrites + leader.pendingWrites === 0;
   const isDeposed = (): boolean => !isUp(leader) || leader.role !== ROLE.leader;
-  const isManual = Boolean(director.run.experiment.cluster.network?.manual) && server !== leader;
+  const isManual = Boolean(driver.run.experiment.cluster.network?.manual) && server !== leader;
   const followers = server === leader ? network.members.filter(({ id }) => network.canFollow(leader, id)) : [];
   /** By follower, the leader's last index when its latest attempt to send was dropped. */
   const droppedAt = new Map<number, number>();
   const dropEntries = (): void => {
     // A new message may end before the last entry, because its size is limited.
-    for (const { to, sentMs, prevIndex, entries } of director.messages(isForOthers))
+    for (const { to, sentMs, prevIndex, entries } of driver.messages(isForOthers))
       if (sentMs > beginMs || prevIndex + entries >= leader.lastIndex) droppedAt.set(to, leader.lastIndex);
-    director.drop(isForOthers);
+    driver.drop(isForOthers);
   };
   const isSent = (): boolean =>
     followers.every((one) => compareLogs(leader, one) <= 0 || droppedAt.get(one.id) === leader.lastIndex);
-  director.runUntil(() => (isStored() && isSent()) || isDeposed() || isManual, 4, dropEntries);
+  driver.runUntil(() => (isStored() && isSent()) || isDeposed() || isManual, 4, dropEntries);
   if (isDeposed()) return result('noLeader');
-  return result(isStored() ? 'done' : director.hasHeldMessage(server) ? 'held' : 'gaveUp', [leader]);
+  return result(isStored() ? 'done' : driver.hasHeldMessage(server) ? 'held' : 'gaveUp', [leader]);
 }

@@ -6,7 +6,7 @@ import type { Action, Cluster } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
 import { leaderOf } from '../../model/index.js';
-import { direct } from '../../moves/staging/direct.js';
+import { stageMove } from '../../moves/staging/staging.js';
 import { freePlay } from './free-play.js';
 import { narrate, narrateCluster } from './narrate.js';
 
@@ -100,12 +100,12 @@ async function figure8(part: 'b' | 'd'): Promise<Cluster> {
   ];
   for (const [i, { leader, receiver }] of rounds.slice(0, part === 'b' ? 2 : 3).entries()) {
     if (i === 2) run.restart(leader);
-    direct(run, { kind: 'elect', server: leader });
-    direct(run, { kind: 'replicate', server: receiver });
+    stageMove(run, { kind: 'elect', server: leader });
+    stageMove(run, { kind: 'replicate', server: receiver });
     run.crash(leader);
   }
   run.restart(5);
-  direct(run, { kind: 'elect', server: 5 });
+  stageMove(run, { kind: 'elect', server: 5 });
   return run;
 }
 

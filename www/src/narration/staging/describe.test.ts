@@ -8,13 +8,13 @@ import { type Action, Cluster, RaftError } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
 import { PRESETS } from '../../model/cluster/presets.js';
-import type { DirectedMove, RecordedMove } from '../../model/directed-move.js';
 import { leaderOf } from '../../model/index.js';
-import { direct } from '../../moves/staging/direct.js';
-import { directedMoves } from '../../moves/staging/recorded.js';
-import { describeDirected } from './describe.js';
+import type { RecordedMove, StagingMove } from '../../model/staging-move.js';
+import { stagingMoves } from '../../moves/staging/recorded.js';
+import { stageMove } from '../../moves/staging/staging.js';
+import { describeStaging } from './describe.js';
 
-const SPLIT: DirectedMove = { kind: 'splitVote' };
+const SPLIT: StagingMove = { kind: 'splitVote' };
 const CRASH: Action = { type: 'crash', server: 2 };
 const slowDisk = (server: number): Action => ({ type: 'setDiskLatency', server, ms: 5_000 });
 const note = (text: string): Action => ({ type: 'note', text: `raft-move:${text}` });
@@ -23,7 +23,7 @@ const CLUSTERS = (['paper', 'production'] as const).flatMap((preset) => seeds(10
 
 function tell(run: Cluster, recorded: RecordedMove): { en: string; zh: string } {
   checkStagingFacts(run, recorded);
-  return { en: describeDirected(run, recorded, en).join(' '), zh: describeDirected(run, recorded, zh).join('') };
+  return { en: describeStaging(run, recorded, en).join(' '), zh: describeStaging(run, recorded, zh).join('') };
 }
 
 /** Five servers with equal logs, and their leader. */
@@ -46,9 +46,9 @@ function atEachStep(run: Cluster, lasts: () => boolean, check: (place: string) =
 }
 
 /** Makes a move on a branch of its own. */
-function tryMove(run: Cluster, move: DirectedMove, place: string): RecordedMove {
+function tryMove(run: Cluster, move: StagingMove, place: string): RecordedMove {
   run.fork();
-  const recorded = direct(run, move);
+  const recorded = stageMove(run, move);
   checkStagingFacts(run, recorded, `${place}, ${JSON.stringify(move)}`);
   expect(run.violations(), place).toEqual([]);
   return recorded;
@@ -69,7 +69,7 @@ testSample(CLUSTERS)('Replicate is told truly at every step of a write ($preset,
   const [cluster, former] = await settled(config);
   using run = cluster;
   const leader = (former % 5) + 1;
-  direct(run, { kind: 'elect', server: leader });
+  stageMove(run, { kind: 'elect', server: leader });
   run.act({ ...WRITE, server: leader });
   atEachStep(
     run,
@@ -99,7 +99,7 @@ testSample(CLUSTERS)('every sentence is true after random actions ($preset, seed
       }
     }
     for (let steps = random.pick([0, 2, 5, 12]); steps > 0; steps--) run.step();
-    checkStagingFacts(run, direct(run, { kind, server: random.between(1, 5) }), `round ${round}`);
+    checkStagingFacts(run, stageMove(run, { kind, server: random.between(1, 5) }), `round ${round}`);
   }
   expect(run.violations()).toEqual([]);
 });
@@ -107,7 +107,7 @@ testSample(CLUSTERS)('every sentence is true after random actions ($preset, seed
 /** S3 has just won, and writes before any follower has answered its no-op. */
 async function writeToNewLeader(): Promise<Cluster> {
   const run = await sandboxAfter([]);
-  direct(run, { kind: 'elect', server: 3 });
+  stageMove(run, { kind: 'elect', server: 3 });
   while ((run.frame().servers[2]?.durableIndex ?? 0) < 2) run.step();
   run.act({ ...WRITE, server: 3 });
   return run;
@@ -116,7 +116,9 @@ async function writeToNewLeader(): Promise<Cluster> {
 test('Replicate to nobody waits until the entry is sent, and drops it', async () => {
   using run = await writeToNewLeader();
   const since = run.frame().header.events;
-  expect(tell(run, direct(run, { kind: 'replicate', server: 3 })).en).toContain('its messages to the others are lost');
+  expect(tell(run, stageMove(run, { kind: 'replicate', server: 3 })).en).toContain(
+    'its messages to the others are lost',
+  );
   const receivers = run
     .events({ since, limit: 1_000 })
     .flatMap(({ kind, data }) => (kind === 'lost' && data.index + data.entries === 3 ? data.to : []));
@@ -128,7 +130,7 @@ test('a stored move that dropped nothing claims no loss', async () => {
   run.act(note('begin replicate 3'));
   while ((run.frame().servers[2]?.durableIndex ?? 0) < 3) run.step();
   run.act(note('end replicate 3 done 3'));
-  expect(tell(run, directedMoves(run).at(-1) as RecordedMove).en).toMatch(/^S3 stores entr[^,.]*3\. Entr/);
+  expect(tell(run, stagingMoves(run).at(-1) as RecordedMove).en).toMatch(/^S3 stores entr[^,.]*3\. Entr/);
 });
 
 test('a stored split vote that ended in a win names the winner', async () => {
@@ -136,12 +138,10 @@ test('a stored split vote that ended in a win names the winner', async () => {
   run.runUntil({ type: 'leader' });
   run.act(note('end splitVote gaveUp'));
   const { id, term } = leaderOf(run.frame()) ?? {};
-  expect(tell(run, directedMoves(run)[0] as RecordedMove).en).toBe(
-    `The vote does not split: S${id} wins term ${term}.`,
-  );
+  expect(tell(run, stagingMoves(run)[0] as RecordedMove).en).toBe(`The vote does not split: S${id} wins term ${term}.`);
 });
 
-test.each<[string, Action[], DirectedMove, string, string]>([
+test.each<[string, Action[], StagingMove, string, string]>([
   [
     'a follower has the entry before a slow leader',
     [slowDisk(2), WRITE],
@@ -172,5 +172,5 @@ test.each<[string, Action[], DirectedMove, string, string]>([
   ],
 ])('%s', async (_, actions, move, english, chinese) => {
   using run = await sandboxAfter(actions);
-  expect(tell(run, direct(run, move))).toEqual({ en: english, zh: chinese });
+  expect(tell(run, stageMove(run, move))).toEqual({ en: english, zh: chinese });
 });

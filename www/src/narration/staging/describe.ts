@@ -1,14 +1,14 @@
-// Says what came of a directed move, for the Sandbox's sentence and for a post.
+// Says what came of a staging move, for the Sandbox's sentence and for a post.
 
 import { ROLE } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import { hasMajorityRule, isRuleOn } from '../../model/cluster/majority.js';
-import type { RecordedMove } from '../../model/directed-move.js';
 import { stateAt } from '../../model/events/step-events.js';
 import type { EventView, FrameServer } from '../../model/index.js';
 import { type Milestone, type MilestoneType, milestonesAround } from '../../model/milestones/index.js';
 import { compareLogs, isUp } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
+import type { RecordedMove } from '../../model/staging-move.js';
 import { leaderFor } from '../../moves/staging/offer.js';
 import { firstReplicated, isStoredElsewhere, stagedEntry } from '../../moves/staging/staged-entries.js';
 import { languageIn } from '../../util/language.js';
@@ -23,11 +23,11 @@ interface Tense {
   isPast?: boolean;
 }
 
-export const directedWords = (t: ServerNames, { isPast = false }: Tense = {}): typeof chinese =>
+export const stagingWords = (t: ServerNames, { isPast = false }: Tense = {}): typeof chinese =>
   languageIn(t.tag) === 'zh' ? chinese : english(isPast);
 
 /** The first sentence has the result, and the others add details. The run must be at the move's end, or later. */
-export function describeDirected(run: Run, recorded: RecordedMove, t: ServerNames, tense: Tense = {}): string[] {
+export function describeStaging(run: Run, recorded: RecordedMove, t: ServerNames, tense: Tense = {}): string[] {
   return new Report(run, recorded, t, tense).sentences().filter((one) => typeof one === 'string');
 }
 
@@ -43,7 +43,7 @@ class Report {
     this.#run = run;
     this.#recorded = recorded;
     this.#t = t;
-    this.#words = directedWords(t, tense);
+    this.#words = stagingWords(t, tense);
   }
 
   sentences(): Sentences {

@@ -1,4 +1,4 @@
-// The sentences about directed moves. Whoever stages a run knows terms and entries, so these name them.
+// The sentences about staging moves. Whoever stages a run knows terms and entries, so these name them.
 
 import type { Tally } from '../../model/reach/connectivity.js';
 import { z } from '../phrases/chinese.js';

@@ -1,14 +1,14 @@
 // Says in one sentence who did what in a step, and why. Import it on demand: figures must not download it.
 
 import type { Run } from '../../engine/run.js';
-import { directingWords } from '../../i18n/directing.js';
 import { namesIn } from '../../i18n/named.js';
+import { stagingLabels } from '../../i18n/staging.js';
 import { mainViolation } from '../../model/cluster/invariants.js';
-import { readMoveNote } from '../../model/directed-move.js';
 import { eventsOfStep, isMoveNote } from '../../model/events/step-events.js';
-import { directedMoves } from '../../moves/staging/recorded.js';
+import { readMoveNote } from '../../model/staging-move.js';
+import { stagingMoves } from '../../moves/staging/recorded.js';
 import { languageIn } from '../../util/language.js';
-import { describeDirected } from '../staging/describe.js';
+import { describeStaging } from '../staging/describe.js';
 import { describePrompt, describeSetting } from './actions.js';
 import { describeElection, describeNewTerm, describeTie } from './elections.js';
 import { describeFault } from './faults.js';
@@ -43,10 +43,10 @@ const MAIN_EVENTS = ['becomeLeader', 'entriesAppended', 'commitAdvanced', 'caugh
  */
 export function describeStep(run: Run, number: number, t: StepStrings, tellsStages = false): string {
   const note = eventsOfStep(run, number).find(isMoveNote);
-  const move = note && directedMoves(run).find(({ end }) => end === number);
-  if (move) return describeDirected(run, move, t)[0] ?? '';
+  const move = note && stagingMoves(run).find(({ end }) => end === number);
+  if (move) return describeStaging(run, move, t)[0] ?? '';
   const begun = note?.kind === 'acted' && readMoveNote(note.data);
-  if (begun) return `${namesIn(directingWords(t).name(begun.move), t)}…`;
+  if (begun) return `${namesIn(stagingLabels(t).name(begun.move), t)}…`;
   const sentence =
     number === 0
       ? say('Nothing has happened yet.', '运行尚未开始。')

@@ -43,7 +43,7 @@ export const mount: RunMount = ({ store, isCompact, root, t, id, invalidate }) =
         run,
         frame,
         selection,
-        isDirected: !isCompact && store.cluster !== null && isSiteSandbox(store),
+        hasStaging: !isCompact && store.cluster !== null && isSiteSandbox(store),
         server: selection?.kind === 'server' ? run.inspect(selection.id) : null,
         message: selection?.kind === 'message' ? (run.messages().find(({ id }) => id === selection.id) ?? null) : null,
       });

@@ -6,7 +6,7 @@ import { Reach } from '../../model/reach/reach.js';
 import { whyNotOffered } from '../../moves/staging/offer.js';
 
 /** What the item for a split vote sends, and whether it applies. Under a working leader, it crashes that leader first. */
-export function splitVoteOffer(run: Run): { move: Commands['direct']; isEnabled: boolean } {
+export function splitVoteOffer(run: Run): { move: Commands['stagingMove']; isEnabled: boolean } {
   const network = new Reach(run);
   const { leader } = network;
   const move = { kind: 'splitVote' } as const;

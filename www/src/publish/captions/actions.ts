@@ -1,13 +1,13 @@
 // Tells the user's faults, repairs, settings and staging moves, and what each means for the cluster at once.
 
 import { exactMs } from '../../engine/wording/notation.js';
-import type { RecordedMove } from '../../model/directed-move.js';
 import { eventsOfStep, stateAt } from '../../model/events/step-events.js';
 import type { Action } from '../../model/index.js';
 import { isUp } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
+import type { RecordedMove } from '../../model/staging-move.js';
 import { findObstacle } from '../../narration/moves/cluster.js';
-import { describeDirected } from '../../narration/staging/describe.js';
+import { describeStaging } from '../../narration/staging/describe.js';
 import { describeStep } from '../../narration/steps/describe-step.js';
 import { type Draft, groupAdjacent, lastOf, only, sortedIds } from './draft.js';
 import { lastStepOf, type PostMove, withRefusal } from './recorded-moves.js';
@@ -31,7 +31,7 @@ export function tellActions(draft: Draft): void {
   const groups = groupAdjacent(draft.span.moves, (group, next) => sharesCaption(draft, group, next));
   for (const [i, group] of groups.entries()) {
     const [first] = group;
-    if (first.directed) tellStaged(draft, first.directed);
+    if (first.staging) tellStaged(draft, first.staging);
     else if (!isToldElsewhere(draft, first)) tellGroup(draft, group, groups[i + 1]?.[0]);
   }
 }
@@ -76,7 +76,7 @@ function tellGroup(draft: Draft, group: Group, next: PostMove | undefined): void
   const newObstacle = findObstacle(now);
   const sentences = describeGroup(draft, group);
   // As in the paper's figures, a crash or a restart opens the caption of the election that is staged right after it.
-  const staged = next?.step === end && !newObstacle && isStatusChange(group[0].actions[0]) && next.directed;
+  const staged = next?.step === end && !newObstacle && isStatusChange(group[0].actions[0]) && next.staging;
   if (staged && staged.move.kind !== 'replicate') draft.at(staged.end);
   else if (newObstacle) draft.add('effect', newObstacle !== obstacle && newObstacle);
   else draft.add('effect', describeEffect(draft, group));
@@ -135,6 +135,6 @@ function describeEffect(draft: Draft, [first]: Group): string | undefined {
 
 function tellStaged(draft: Draft, move: RecordedMove): void {
   draft.at(move.end);
-  draft.add('move', ...describeDirected(draft.run, move, draft.t));
+  draft.add('move', ...describeStaging(draft.run, move, draft.t));
   if (move.move.kind === 'elect') draft.add('state', ...draft.describe(['rival']));
 }

@@ -108,8 +108,8 @@ export class Draft {
   }
 
   /** The staging move that a step is part of. */
-  stagedAt(step: number): PostMove['directed'] {
-    return this.span.moves.find(({ directed }) => directed && directed.begin <= step && step <= directed.end)?.directed;
+  stagedAt(step: number): PostMove['staging'] {
+    return this.span.moves.find(({ staging }) => staging && staging.begin <= step && step <= staging.end)?.staging;
   }
 
   /** Those after the start, in order. Of a long series between two moves, only its first and last ones. */

@@ -6,7 +6,7 @@ import type { Milestone } from '../../model/milestones/index.js';
 import { isCandidate } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
 import type { Situation } from '../../narration/moves/situation.js';
-import { directedWords } from '../../narration/staging/describe.js';
+import { stagingWords } from '../../narration/staging/describe.js';
 import { type Campaign, campaignsOf } from './campaigns.js';
 import { type Draft, type EventOf, sortedIds, type Topic } from './draft.js';
 import type { Timeout } from './post-strings.js';
@@ -271,7 +271,7 @@ class ElectionPlan {
   #describeWin(now: Situation, campaign: Campaign, wonAt: number): (string | false)[] {
     const draft = this.#draft;
     const { server, term, step } = campaign;
-    const [name, timeout, staging] = [now.name(server), this.#timeoutOf(now, campaign), directedWords(draft.t)];
+    const [name, timeout, staging] = [now.name(server), this.#timeoutOf(now, campaign), stagingWords(draft.t)];
     if (timeout.type === 'transfer') return [staging.takesOver(timeout.leader, name, term)];
     const voters = sortedIds(
       draft

@@ -158,17 +158,17 @@ function tellCompaction(draft: Draft, move: PostMove): void {
 /** Replicate only here drops messages once. Says that the leader sends its entry again, and that it commits it. */
 export function tellResends(draft: Draft): void {
   const { run, span, words } = draft;
-  for (const { directed } of span.moves) {
-    const staged = directed && stagedEntry(run, directed);
-    if (!directed || !staged) continue;
+  for (const { staging } of span.moves) {
+    const staged = staging && stagedEntry(run, staging);
+    if (!staging || !staged) continue;
     const { entry, holders } = staged;
-    const [leader] = directed.servers;
-    const nextStaged = span.moves.find((one) => one.directed && one.step >= directed.end)?.step ?? span.end;
+    const [leader] = staging.servers;
+    const nextStaged = span.moves.find((one) => one.staging && one.step >= staging.end)?.step ?? span.end;
     const deposed = [...draft.milestones('leaderCrashed'), ...draft.milestones('steppedDown')].filter(
-      ({ server, step }) => server === leader && step > directed.end,
+      ({ server, step }) => server === leader && step > staging.end,
     );
     const until = Math.min(nextStaged, ...deposed.map(({ step }) => step));
-    const isInTime = ({ step }: EventView): boolean => directed.end < step && step <= until;
+    const isInTime = ({ step }: EventView): boolean => staging.end < step && step <= until;
     const delivery = draft
       .events('entriesAppended')
       .filter((one) => isInTime(one) && !holders.includes(one.server ?? 0))
@@ -176,7 +176,7 @@ export function tellResends(draft: Draft): void {
       .map((one) => deliveryOf(draft, one))
       .find((one) => one?.data.from === leader);
     if (!leader || !delivery) continue;
-    const name = draft.at(Math.max(directed.end + 1, stepInFlight(draft, delivery))).name(leader);
+    const name = draft.at(Math.max(staging.end + 1, stepInFlight(draft, delivery))).name(leader);
     draft.add('log', words.sendsAgain(name, entry.index));
     const commit = draft
       .events('commitAdvanced')

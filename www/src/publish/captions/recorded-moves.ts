@@ -1,20 +1,20 @@
 // A recording has only single actions. This groups them into the moves that the user or the script made.
 
 import type { Action, Cluster } from '../../engine.js';
-import type { RecordedMove } from '../../model/directed-move.js';
 import { eventsOfStep } from '../../model/events/step-events.js';
-import { directedMoves } from '../../moves/staging/recorded.js';
+import type { RecordedMove } from '../../model/staging-move.js';
+import { stagingMoves } from '../../moves/staging/recorded.js';
 import type { UserMove } from '../../narration/moves/narrate.js';
 import { TRAFFIC_CLIENT } from '../../state/moves/operator.js';
 
-/** A directed move stands for all the actions between its notes. */
-export type PostMove = UserMove & { directed?: RecordedMove };
+/** A staging move stands for all the actions between its notes. */
+export type PostMove = UserMove & { staging?: RecordedMove };
 
-export const lastStepOf = ({ step, actions, directed }: PostMove): number => directed?.end ?? step + actions.length;
+export const lastStepOf = ({ step, actions, staging }: PostMove): number => staging?.end ?? step + actions.length;
 
 /** The moves up to the current step, without notes and Auto traffic. */
 export function recordedMoves(run: Cluster): { moves: PostMove[]; hasTraffic: boolean } {
-  const directed = directedMoves(run).filter(({ end }) => end <= run.frame().header.step);
+  const staging = stagingMoves(run).filter(({ end }) => end <= run.frame().header.step);
   const all = run
     .lastEvents({ kinds: ['acted'], limit: run.frame().header.events })
     .flatMap(({ kind, data, step }) =>
@@ -24,7 +24,7 @@ export function recordedMoves(run: Cluster): { moves: PostMove[]; hasTraffic: bo
   const own = all.filter(({ action }) => !('client' in action && action.client === TRAFFIC_CLIENT));
   const moves: PostMove[] = [];
   for (const { step, action } of own) {
-    if (directed.some(({ begin, end }) => begin <= step && step < end)) continue;
+    if (staging.some(({ begin, end }) => begin <= step && step < end)) continue;
     const last = moves.at(-1);
     if (last && last.step + last.actions.length === step && isPartOf(last, action))
       last.actions = [...last.actions, action];
@@ -32,7 +32,7 @@ export function recordedMoves(run: Cluster): { moves: PostMove[]; hasTraffic: bo
     else if (last && isSameChange(last, action) && withRefusal(run, last).refused) last.step = step;
     else moves.push({ step, actions: [action] });
   }
-  moves.push(...directed.map((one) => ({ step: one.begin - 1, actions: [], directed: one })));
+  moves.push(...staging.map((one) => ({ step: one.begin - 1, actions: [], staging: one })));
   return { moves: moves.sort((a, b) => a.step - b.step), hasTraffic: own.length < all.length };
 }
 

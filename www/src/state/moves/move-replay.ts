@@ -1,6 +1,6 @@
-// Shows a directed move, which has already been computed, in about a second.
+// Shows a staging move, which has already been computed, in about a second.
 
-import type { RecordedMove } from '../../model/directed-move.js';
+import type { RecordedMove } from '../../model/staging-move.js';
 import type { Context } from '../playback-commands.js';
 
 /** A longer time without a message is shortened to this. */

@@ -1,7 +1,7 @@
 import { MEMBER, ROLE, STATUS } from '../../../engine/frame.js';
 import type { Run } from '../../../engine/run.js';
-import { directingWords } from '../../../i18n/directing.js';
 import type { Strings } from '../../../i18n/index.js';
+import { stagingLabels } from '../../../i18n/staging.js';
 import { idleClient } from '../../../model/clients/idle-client.js';
 import { nextWrite } from '../../../model/clients/next-write.js';
 import type { Command } from '../../../model/commands/commands.js';
@@ -33,8 +33,8 @@ export interface MenuContext {
   hasPanels: boolean;
   /** True if there is an Inspect tab, which the other designs have too. */
   hasInspector: boolean;
-  /** True in the site's Sandbox, where a server's menu has the directed moves, and two pages. */
-  isDirected?: boolean;
+  /** True in the site's Sandbox, where a server's menu has the staging moves, and two pages. */
+  hasStaging?: boolean;
   /** `null` for Raft. */
   design: DesignLabels | null;
 }
@@ -119,13 +119,13 @@ export function buildMenu(selection: Selection, context: MenuContext): MenuConte
     ];
     const title = t.serverName(server);
     const all = [faults, requests, operations, ...inPanels(why, more)];
-    if (!context.isDirected) return { title, groups: all };
-    const { menu, electHint, replicateHint } = directingWords(t);
-    const directed = (name: keyof typeof menu, kind: 'elect' | 'replicate', hint: string): MenuItem => ({
+    if (!context.hasStaging) return { title, groups: all };
+    const { menu, electHint, replicateHint } = stagingLabels(t);
+    const stagingItem = (name: keyof typeof menu, kind: 'elect' | 'replicate', hint: string): MenuItem => ({
       name,
       label: menu[name],
       hint,
-      run: () => dispatch({ name: 'direct', detail: { kind, server } }),
+      run: () => dispatch({ name: 'stagingMove', detail: { kind, server } }),
       disabled: !isOffered(run, { kind, server }),
     });
     const named = (...names: Name[]): MenuItem[] =>
@@ -136,9 +136,9 @@ export function buildMenu(selection: Selection, context: MenuContext): MenuConte
         ...(role === ROLE.leader ? [act('heartbeat', { type: 'heartbeat', server }, down)] : named('timeout')),
       ],
       [
-        directed('elect', 'elect', electHint),
+        stagingItem('elect', 'elect', electHint),
         ...named('write', 'read'),
-        directed(role === ROLE.leader ? 'replicateNowhere' : 'replicate', 'replicate', replicateHint),
+        stagingItem(role === ROLE.leader ? 'replicateNowhere' : 'replicate', 'replicate', replicateHint),
       ],
       named('remove', 'addLearner'),
     ];

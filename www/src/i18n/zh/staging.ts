@@ -1,13 +1,13 @@
 import type { Happening } from '../../engine/views.js';
-import { type DirectedMove, readMoveNote } from '../../model/directed-move.js';
-import type { directing as english } from '../en/directing.js';
+import { readMoveNote, type StagingMove } from '../../model/staging-move.js';
+import type { staging as english } from '../en/staging.js';
 
-function name(move: DirectedMove): string {
+function name(move: StagingMove): string {
   if (move.kind === 'splitVote') return '瓜分选票';
   return move.kind === 'elect' ? `让 S${move.server} 成为 Leader` : `不向 S${move.server} 以外的节点复制`;
 }
 
-export const directing: typeof english = {
+export const staging: typeof english = {
   name,
   note(event: Happening): string | undefined {
     const note = event.kind === 'acted' ? readMoveNote(event.data) : undefined;

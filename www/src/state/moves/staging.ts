@@ -1,17 +1,17 @@
-// Makes a directed move in the site's Sandbox. Import it on demand: figures must not download it.
+// Makes a staging move in the site's Sandbox. Import it on demand: figures must not download it.
 
 import type { Run } from '../../engine/run.js';
-import { directingWords } from '../../i18n/directing.js';
 import type { Strings } from '../../i18n/index.js';
 import { namesIn } from '../../i18n/named.js';
+import { stagingLabels } from '../../i18n/staging.js';
 import type { Commands } from '../../model/commands/commands.js';
-import type { DirectedMove, RecordedMove } from '../../model/directed-move.js';
 import { milestonesAround } from '../../model/milestones/index.js';
 import { Reach } from '../../model/reach/reach.js';
-import { direct } from '../../moves/staging/direct.js';
+import type { RecordedMove, StagingMove } from '../../model/staging-move.js';
 import { isOffered } from '../../moves/staging/offer.js';
+import { stageMove } from '../../moves/staging/staging.js';
 import { type Narration, narrateCluster, type UserMove } from '../../narration/moves/narrate.js';
-import { describeDirected } from '../../narration/staging/describe.js';
+import { describeStaging } from '../../narration/staging/describe.js';
 import { languageIn } from '../../util/language.js';
 import { sayForked } from '../commands.js';
 import type { Store } from '../store.js';
@@ -20,7 +20,7 @@ import { findMoveToNarrate, noteMove } from './last-move.js';
 import { replayMove } from './move-replay.js';
 
 /** Computes the move as one step of the undo stack, and then replays it: for the debugger, or else if `isAnimated`. */
-export function makeMove(store: Store, { crashesLeader, ...move }: Commands['direct'], isAnimated: boolean): void {
+export function makeMove(store: Store, { crashesLeader, ...move }: Commands['stagingMove'], isAnimated: boolean): void {
   store.replay?.finish();
   const { cluster: run, player } = store;
   if (!run || !player) return;
@@ -30,7 +30,7 @@ export function makeMove(store: Store, { crashesLeader, ...move }: Commands['dir
   const crashed = crashesLeader ? new Reach(run).leader?.id : undefined;
   const record = () => {
     if (crashed) run.crash(crashed);
-    return direct(run, move);
+    return stageMove(run, move);
   };
   const { breakpoints } = store.workbench;
   const isDebugged = breakpoints.stopsInRust;
@@ -69,30 +69,30 @@ function narratorOf(
     if (step < recorded.begin) return null;
     if (step < recorded.end)
       return {
-        move: `${namesIn(directingWords(t).name(recorded.move), t)}…`,
+        move: `${namesIn(stagingLabels(t).name(recorded.move), t)}…`,
         result: '',
         sentences: [],
         isProblem: false,
       };
     const isPast = step > recorded.end;
     const key = `${t.tag} ${isPast}`;
-    if (!texts.has(key)) texts.set(key, describeDirected(run, recorded, t, { isPast }));
+    if (!texts.has(key)) texts.set(key, describeStaging(run, recorded, t, { isPast }));
     const [move = '', ...details] = texts.get(key) ?? [];
     const news = narrateCluster(run, violations > 0 ? made : afterwards, t);
     const isBroken = news.sentences.some(({ topic }) => topic === 'violation');
     if (isPast || isBroken) return { ...news, move };
-    if (crashed) details.push(directingWords(t).crashedFirst(t.serverName(crashed)));
+    if (crashed) details.push(stagingLabels(t).crashedFirst(t.serverName(crashed)));
     const result = details.join(languageIn(t.tag) === 'zh' ? '' : ' ');
     return { move, result, sentences: [], isProblem: recorded.outcome !== 'done' };
   };
 }
 
 /** Make leader, if the user's last move was a Time out that the voters have ignored. */
-export function suggestedMove(store: Store, run: Run): DirectedMove | undefined {
+export function suggestedMove(store: Store, run: Run): StagingMove | undefined {
   const last = findMoveToNarrate(run, store.summary.markers);
   const action = last?.actions[0];
   if (!last || action?.type !== 'timeout') return undefined;
-  const move: DirectedMove = { kind: 'elect', server: action.server };
+  const move: StagingMove = { kind: 'elect', server: action.server };
   const milestones = milestonesAround(run, last.step);
   const isIgnored =
     milestones

@@ -1,20 +1,20 @@
 import { effect, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Run } from '../../engine/run.js';
-import { directingWords } from '../../i18n/directing.js';
 import type { Strings } from '../../i18n/index.js';
 import { namesIn } from '../../i18n/named.js';
-import type { DirectedMove } from '../../model/directed-move.js';
+import { stagingLabels } from '../../i18n/staging.js';
+import type { StagingMove } from '../../model/staging-move.js';
 import { loadModule } from '../../state/failure.js';
-import type * as Directing from '../../state/moves/directing.js';
+import type * as Staging from '../../state/moves/staging.js';
 import { isSiteSandbox } from '../../state/moves/stepping.js';
 import type { PanelContext } from '../../ui/panel.js';
 import { dispatch } from '../../ui/view.js';
 
-/** Connects the directed moves to the page. Only the site's Sandbox downloads them. */
-export class DirectedMoves {
+/** Connects the staging moves to the page. Only the site's Sandbox downloads them. */
+export class StagingMoves {
   readonly #context: PanelContext<Strings>;
-  readonly #module = signal<typeof Directing | undefined>(undefined);
+  readonly #module = signal<typeof Staging | undefined>(undefined);
   readonly #listeners = new AbortController();
   readonly #stopWatching: () => void;
   readonly #finishReplay = (): void => this.#context.store.replay?.finish();
@@ -25,7 +25,7 @@ export class DirectedMoves {
     this.#stopWatching = effect(() => void (isSiteSandbox(context.store) && this.#prepare()));
   }
 
-  make(move: DirectedMove): void {
+  make(move: StagingMove): void {
     const { store } = this.#context;
     const { run } = store;
     const loaded = this.#module.peek();
@@ -41,7 +41,7 @@ export class DirectedMoves {
     const { store, root, t } = this.#context;
     const move = this.#module.value?.suggestedMove(store, run);
     if (!move) return nothing;
-    return html`<button type="button" class="small" @click=${() => dispatch(root, 'direct', move)}>${namesIn(directingWords(t).name(move), t)}</button>`;
+    return html`<button type="button" class="small" @click=${() => dispatch(root, 'stagingMove', move)}>${namesIn(stagingLabels(t).name(move), t)}</button>`;
   }
 
   dispose(): void {
@@ -58,6 +58,6 @@ export class DirectedMoves {
   }
 
   async #load(): Promise<void> {
-    this.#module.value = await loadModule(import('../../state/moves/directing.js'));
+    this.#module.value = await loadModule(import('../../state/moves/staging.js'));
   }
 }

@@ -4,7 +4,7 @@ import type { Action } from './index.js';
 import { NOTE_PREFIX } from './move-notes.js';
 
 /** To replicate to the leader itself is to replicate to nobody. */
-export type DirectedMove = { kind: 'elect' | 'replicate'; server: number } | { kind: 'splitVote' };
+export type StagingMove = { kind: 'elect' | 'replicate'; server: number } | { kind: 'splitVote' };
 
 const OUTCOMES = [
   'done',
@@ -29,13 +29,13 @@ export interface MoveResult {
 
 /** A move of a run. `begin` and `end` are the steps of its notes. */
 export interface RecordedMove extends MoveResult {
-  move: DirectedMove;
+  move: StagingMove;
   begin: number;
   end: number;
 }
 
 /** The first note of a move or, with a result, its last. */
-export function moveNote(move: DirectedMove, result?: MoveResult): Action {
+export function moveNote(move: StagingMove, result?: MoveResult): Action {
   const subject = move.kind === 'splitVote' ? move.kind : `${move.kind} ${move.server}`;
   const words = result ? ['end', subject, result.outcome, ...result.servers] : ['begin', subject];
   return { type: 'note', text: NOTE_PREFIX + words.join(' ') };
@@ -46,11 +46,11 @@ const NOTE = new RegExp(
 );
 
 /** `undefined` for any action that `moveNote` does not return. */
-export function readMoveNote(action: Action): { move: DirectedMove; result?: MoveResult } | undefined {
+export function readMoveNote(action: Action): { move: StagingMove; result?: MoveResult } | undefined {
   const match = action.type === 'note' && NOTE.exec(action.text);
   if (!match) return undefined;
   const [, bracket, kind, server, word, servers = ''] = match;
-  const move: DirectedMove =
+  const move: StagingMove =
     kind === 'elect' || kind === 'replicate' ? { kind, server: Number(server) } : { kind: 'splitVote' };
   if (bracket === 'begin') return word ? undefined : { move };
   const outcome = OUTCOMES.find((one) => one === word);

@@ -4,19 +4,19 @@ import { Random } from '../../course/exercises/random.js';
 import { type Action, Cluster, type ClusterConfig, RaftError } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { PRESETS } from '../../model/cluster/presets.js';
-import { type DirectedMove, type MoveOutcome, readMoveNote } from '../../model/directed-move.js';
 import { isVisibleStep } from '../../model/events/step-events.js';
 import { nextMark } from '../../model/events/timeline-marks.js';
 import { leaderOf } from '../../model/index.js';
 import { foldMoves } from '../../model/move-notes.js';
-import { describeDirected } from '../../narration/staging/describe.js';
-import { direct } from './direct.js';
-import { MAX_TIMEOUTS } from './director.js';
-import { directedMoves } from './recorded.js';
+import { type MoveOutcome, readMoveNote, type StagingMove } from '../../model/staging-move.js';
+import { describeStaging } from '../../narration/staging/describe.js';
+import { stagingMoves } from './recorded.js';
+import { stageMove } from './staging.js';
+import { MAX_TIMEOUTS } from './staging-driver.js';
 
 const WRITE = { type: 'clientWrite', client: 'A', key: 'x', value: '1' } satisfies Action;
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
-const elect = (run: Cluster, server: number) => direct(run, { kind: 'elect', server });
+const elect = (run: Cluster, server: number) => stageMove(run, { kind: 'elect', server });
 const presetOf = (seed: number) => (seed % 2 ? PRESETS.paper : PRESETS.production);
 
 /** A cluster that S1 leads, with equal logs. */
@@ -145,7 +145,7 @@ test('the moves stage Figure 8', async () => {
     ].map(([leader = 0, server = 0]) => {
       attempt(run, { type: 'restart', server: leader });
       expect(elect(run, leader).outcome).toBe('done');
-      expect(direct(run, { kind: 'replicate', server }).outcome).toBe('done');
+      expect(stageMove(run, { kind: 'replicate', server }).outcome).toBe('done');
       run.crash(leader);
       return run.inspect(leader).durable.currentTerm;
     });
@@ -166,16 +166,16 @@ test('a stale candidate is refused, and the sentence names the more up-to-date l
   run.crash(1);
   run.restart(1);
   run.restart(3);
-  expect(describeDirected(run, elect(run, 3), en)).toEqual(['S3 cannot win: S1 and S2 have more up-to-date logs.']);
+  expect(describeStaging(run, elect(run, 3), en)).toEqual(['S3 cannot win: S1 and S2 have more up-to-date logs.']);
 });
 
 test.each([3, 4, 5, 6, 7])('Split vote ties %i servers that have lost their leader', async (servers) => {
   for (const seed of seeds(6)) {
     const run = await ledByS1(seed, { servers });
-    expect(direct(run, { kind: 'splitVote' }).outcome).toBe('leaderAlive');
+    expect(stageMove(run, { kind: 'splitVote' }).outcome).toBe('leaderAlive');
     run.crash(1);
     if (seed > 4) run.restart(1);
-    const move = direct(run, { kind: 'splitVote' });
+    const move = stageMove(run, { kind: 'splitVote' });
     expect(move.outcome, `seed ${seed}`).toBe('done');
     const term = run.inspect(move.servers[0] ?? 0).currentTerm;
     run.advance(1_000);
@@ -222,9 +222,9 @@ test.each<[string, Partial<ClusterConfig>, Action[], MoveOutcome]>([
   ],
 ])('each move ends in time with %s', async (_, config, actions, outcome) => {
   const run = await ledByS1(1, config);
-  const make = (move: DirectedMove): MoveOutcome => {
+  const make = (move: StagingMove): MoveOutcome => {
     const limitMs = run.frame().header.timeMs + MAX_TIMEOUTS * (config.options?.electionTimeoutMs?.[1] ?? 300);
-    const made = direct(run, move);
+    const made = stageMove(run, move);
     expect(run.frame().header.timeMs).toBeLessThanOrEqual(limitMs);
     checkStagingFacts(run, made);
     return made.outcome;
@@ -243,7 +243,7 @@ test('a move is stored as two notes, which Step skips and the timeline marks onc
   const markers = run.markers().filter(({ step }) => step >= move.begin);
   const notes = markers.flatMap((one) => (one.event === 'acted' && one.data.type === 'note' ? one.data.text : []));
   expect(notes).toEqual(['raft-move:begin elect 4', 'raft-move:end elect 4 done']);
-  expect(directedMoves(run).at(-1)).toEqual(move);
+  expect(stagingMoves(run).at(-1)).toEqual(move);
   expect([move.begin, move.end].map((step) => isVisibleStep(run, step))).toEqual([false, false]);
   expect(nextMark(foldMoves(markers), 0, 1)).toMatchObject({ kind: 'move', step: move.end });
   expect(run.lastEvents({ kinds: ['becomeLeader'] })[0]?.timeMs).toBe(run.frame().header.timeMs);
@@ -257,5 +257,5 @@ test('an unknown server changes nothing, and malformed notes make no move', asyn
   expect(run.traceHash()).toBe(hash);
   for (const text of ['end elect 2 done', 'begin elect 99', 'end elect 99 done', 'begin elect 2', 'end elect 2 maybe'])
     run.act({ type: 'note', text: `raft-move:${text}` });
-  expect(directedMoves(run)).toHaveLength(1);
+  expect(stagingMoves(run)).toHaveLength(1);
 });

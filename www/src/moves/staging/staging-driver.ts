@@ -1,13 +1,13 @@
-// Advances a cluster during a directed move, while it keeps unwanted elections from starting.
+// Advances a cluster during a staging move, while it keeps unwanted elections from starting.
 
 import { MESSAGE_KIND, ROLE } from '../../engine/frame.js';
 import type { Cluster } from '../../engine.js';
 import { mayCampaign } from '../../model/cluster/campaigns.js';
-import type { MoveOutcome, MoveResult } from '../../model/directed-move.js';
 import type { FrameMessage, FrameServer } from '../../model/index.js';
 import { hasLeases } from '../../model/milestones/index.js';
 import { isCandidate, isUp } from '../../model/reach/connectivity.js';
 import { Reach } from '../../model/reach/reach.js';
+import type { MoveOutcome, MoveResult } from '../../model/staging-move.js';
 
 const DEFAULT_TIMEOUTS_MS = [150, 300] as const;
 /** A move ends after this many of the longest election timeouts, or about this many steps. */
@@ -32,7 +32,7 @@ export const result = (outcome: MoveOutcome, servers: readonly FrameServer[] = [
 });
 
 /** It never looks ahead, since an action before a recorded step would fork the run. */
-export class Director {
+export class StagingDriver {
   readonly run: Cluster;
   /** As of the last `survey()`. Its servers are those of the run's frame, so their fields are current. */
   network: Reach;

@@ -1,13 +1,13 @@
 import type { Happening } from '../../engine/views.js';
-import { type DirectedMove, readMoveNote } from '../../model/directed-move.js';
+import { readMoveNote, type StagingMove } from '../../model/staging-move.js';
 
-function name(move: DirectedMove): string {
+function name(move: StagingMove): string {
   if (move.kind === 'splitVote') return 'Split vote';
   return move.kind === 'elect' ? `Make S${move.server} leader` : `Replicate to no server but S${move.server}`;
 }
 
-/** The controls and notes of directed moves. Their results are worded in `narration/staging/strings.ts`. */
-export const directing = {
+/** The controls and notes of staging moves. Their results are worded in `narration/staging/strings.ts`. */
+export const staging = {
   name,
   /** `undefined` for any other event than a move's note. */
   note(event: Happening): string | undefined {
