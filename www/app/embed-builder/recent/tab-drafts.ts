@@ -6,7 +6,7 @@ import type { Work } from './store.js';
 const KEYS = { text: 'raft-playground-embed-draft', post: 'raft-playground-embed-run' };
 const CONTENT_FIELDS = { text: 'text', post: 'hash' };
 
-export interface Draft {
+export interface TabDraft {
   /** The text, or the post's address. */
   content: string;
   /** The page's address at the time. It has the text only after a pause in typing, and only while the source is the text. */
@@ -17,11 +17,11 @@ export interface Draft {
   isSaved: boolean;
 }
 
-export function saveDraft(kind: Work['kind'], { content, ...rest }: Draft): void {
+export function saveDraft(kind: Work['kind'], { content, ...rest }: TabDraft): void {
   write(KEYS[kind], { [CONTENT_FIELDS[kind]]: content, ...rest });
 }
 
-export function draftOf(kind: Work['kind']): Draft | null {
+export function draftOf(kind: Work['kind']): TabDraft | null {
   const { [CONTENT_FIELDS[kind]]: content, address, isKept, isSaved } = read(KEYS[kind]);
   return typeof content === 'string' ? { content, address, isKept: isKept !== false, isSaved: isSaved === true } : null;
 }

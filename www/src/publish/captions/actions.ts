@@ -9,7 +9,7 @@ import type { RecordedMove } from '../../model/staging-move.js';
 import { findObstacle } from '../../narration/moves/cluster.js';
 import { describeStaging } from '../../narration/staging/describe.js';
 import { describeStep } from '../../narration/steps/describe-step.js';
-import { type Draft, groupAdjacent, lastOf, only, sortedIds } from './draft.js';
+import { type CaptionDraft, groupAdjacent, lastOf, only, sortedIds } from './draft.js';
 import { lastStepOf, type PostMove, withRefusal } from './recorded-moves.js';
 import { describeLoss } from './standing.js';
 
@@ -27,7 +27,7 @@ const MAX_SETTINGS = 3;
 const MAX_DELAY_MS = 200;
 const isSetting = ({ type }: Action): boolean => type.startsWith('set') || type.endsWith('Link');
 
-export function tellActions(draft: Draft): void {
+export function tellActions(draft: CaptionDraft): void {
   const groups = groupAdjacent(draft.span.moves, (group, next) => sharesCaption(draft, group, next));
   for (const [i, group] of groups.entries()) {
     const [first] = group;
@@ -37,7 +37,7 @@ export function tellActions(draft: Draft): void {
 }
 
 /** Requests, changes of membership, snapshots and forced elections are told together with what comes of them. */
-function isToldElsewhere(draft: Draft, move: PostMove): boolean {
+function isToldElsewhere(draft: CaptionDraft, move: PostMove): boolean {
   const [action] = move.actions;
   const has = (type: 'called' | 'campaigned'): boolean =>
     draft.milestones(type).some(({ step }) => step === move.step + 1);
@@ -47,7 +47,7 @@ function isToldElsewhere(draft: Draft, move: PostMove): boolean {
 }
 
 /** Changes of different servers, or like actions on links or messages, share a caption if the leadership is the same in between. */
-function sharesCaption(draft: Draft, group: readonly PostMove[], next: PostMove): boolean {
+function sharesCaption(draft: CaptionDraft, group: readonly PostMove[], next: PostMove): boolean {
   const previous = group.at(-1);
   const [earlier, action] = [previous?.actions[0], next.actions[0]];
   if (!previous || !earlier || !action) return false;
@@ -69,21 +69,21 @@ function sharesCaption(draft: Draft, group: readonly PostMove[], next: PostMove)
   return !hasNews && !draft.events('entriesTruncated').some(isBetween);
 }
 
-function tellGroup(draft: Draft, group: Group, next: PostMove | undefined): void {
+function tellGroup(draft: CaptionDraft, group: Group, next: PostMove | undefined): void {
   const end = lastStepOf(lastOf(group));
-  const obstacle = findObstacle(draft.at(group[0].step));
-  const now = draft.at(end);
+  const obstacle = findObstacle(draft.seekTo(group[0].step));
+  const now = draft.seekTo(end);
   const newObstacle = findObstacle(now);
   const sentences = describeGroup(draft, group);
   // As in the paper's figures, a crash or a restart opens the caption of the election that is staged right after it.
   const staged = next?.step === end && !newObstacle && isStatusChange(group[0].actions[0]) && next.staging;
-  if (staged && staged.move.kind !== 'replicate') draft.at(staged.end);
+  if (staged && staged.move.kind !== 'replicate') draft.seekTo(staged.end);
   else if (newObstacle) draft.add('effect', newObstacle !== obstacle && newObstacle);
   else draft.add('effect', describeEffect(draft, group));
   draft.add('move', ...sentences, group[0].actions[0]?.type === 'heal' && describeLoss(draft));
 }
 
-function describeGroup(draft: Draft, group: Group): string[] {
+function describeGroup(draft: CaptionDraft, group: Group): string[] {
   const { run, t, words } = draft;
   const [first] = group;
   const actions = group.flatMap((move) => move.actions);
@@ -118,7 +118,7 @@ function describeGroup(draft: Draft, group: Group): string[] {
 }
 
 /** Says what the moves have done to the leader that worked before them. */
-function describeEffect(draft: Draft, [first]: Group): string | undefined {
+function describeEffect(draft: CaptionDraft, [first]: Group): string | undefined {
   const { run, words } = draft;
   const before = new Reach(run, stateAt(run, first.step));
   if (!before.leader) return undefined;
@@ -133,8 +133,8 @@ function describeEffect(draft: Draft, [first]: Group): string | undefined {
   return isInMinority ? words.inMinority(now.name(id)) : words.losesQuorum(now.name(id), tally);
 }
 
-function tellStaged(draft: Draft, move: RecordedMove): void {
-  draft.at(move.end);
+function tellStaged(draft: CaptionDraft, move: RecordedMove): void {
+  draft.seekTo(move.end);
   draft.add('move', ...describeStaging(draft.run, move, draft.t));
   if (move.move.kind === 'elect') draft.add('state', ...draft.describe(['rival']));
 }

@@ -1,7 +1,7 @@
 // Reads each attempt of a server to become leader, from its timeout to its result.
 
 import type { Milestone } from '../../model/milestones/index.js';
-import type { Draft } from './draft.js';
+import type { CaptionDraft } from './draft.js';
 
 /** A pre-vote and the election that it starts are one campaign. */
 export interface Campaign {
@@ -18,7 +18,7 @@ export interface Campaign {
   wonAt?: number;
 }
 
-export function campaignsOf(draft: Draft): Campaign[] {
+export function campaignsOf(draft: CaptionDraft): Campaign[] {
   const campaigns: Campaign[] = [];
   const latest = new Map<number, Campaign>();
   // Within one step, a campaign ends before the next one starts.

@@ -4,7 +4,7 @@ import type { Cluster } from '../../engine.js';
 import type { Strings } from '../../i18n/index.js';
 import { tellActions } from './actions.js';
 import type { Caption } from './annotations.js';
-import { Draft, type Span } from './draft.js';
+import { CaptionDraft, type Span } from './draft.js';
 import { tellElections } from './elections.js';
 import { tellCatchUps, tellOverwrites, tellResends, tellSnapshots } from './logs.js';
 import { tellMembership } from './membership.js';
@@ -23,11 +23,11 @@ export function writeCaptions(
   span: Span,
   { isContinued }: { isContinued: boolean },
 ): { captions: Caption[]; isCutShort: boolean } {
-  const whole = new Draft(run, t, span);
+  const whole = new CaptionDraft(run, t, span);
   const repeats = new Set(requestSeries(whole).flatMap((series) => series.slice(1).map(({ move }) => move)));
   const end = span.moves.filter((move) => !repeats.has(move))[MAX_MOVES]?.step;
   const moves = span.moves.filter(({ step }) => end === undefined || step < end);
-  const draft = end === undefined ? whole : new Draft(run, t, { ...span, end, moves });
+  const draft = end === undefined ? whole : new CaptionDraft(run, t, { ...span, end, moves });
 
   if (!isContinued) tellOpening(draft);
   tellActions(draft);
@@ -40,7 +40,7 @@ export function writeCaptions(
   tellViolations(draft, isContinued ? span.start : 0);
   if (end === undefined) tellEnding(draft);
   else {
-    draft.at(end);
+    draft.seekTo(end);
     draft.add('state', draft.words.captionsEnd);
   }
   return { captions: draft.captions(), isCutShort: end !== undefined };

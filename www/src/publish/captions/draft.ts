@@ -46,8 +46,8 @@ export interface Span {
   hasTraffic: boolean;
 }
 
-/** `at` and `seekFirstLike` move the run. Any other method reads or writes at the run's current step, or at none. */
-export class Draft {
+/** `seekTo` and `seekFirstLike` move the run. Any other method reads or writes at the run's current step, or at none. */
+export class CaptionDraft {
   readonly run: Cluster;
   readonly t: Strings & Names;
   readonly words: PostWords;
@@ -125,7 +125,7 @@ export class Draft {
   }
 
   /** Goes to a step. A staging move has only one caption, so a step inside it stands for its last. */
-  at(step: number, move?: UserMove): Situation {
+  seekTo(step: number, move?: UserMove): Situation {
     this.run.seek(this.stagedAt(step)?.end ?? step);
     return this.now(move);
   }

@@ -8,7 +8,7 @@ import { Reach } from '../../model/reach/reach.js';
 import type { Situation } from '../../narration/moves/situation.js';
 import { stagingWords } from '../../narration/staging/describe.js';
 import { type Campaign, campaignsOf } from './campaigns.js';
-import { type Draft, type EventOf, sortedIds, type Topic } from './draft.js';
+import { type CaptionDraft, type EventOf, sortedIds, type Topic } from './draft.js';
 import type { Timeout } from './post-strings.js';
 
 /** Sentences that are only written if their step is selected. */
@@ -21,27 +21,27 @@ interface Planned {
 /** After these, a server may fail for the same reason as before, and that is news again. */
 const NETWORK_CHANGES: readonly string[] = ['partition', 'heal', 'cut', 'mend', 'holdLink', 'releaseLink', 'setLoss'];
 
-export function tellElections(draft: Draft): void {
+export function tellElections(draft: CaptionDraft): void {
   const planned = new ElectionPlan(draft).all();
   const selected = draft.select(planned);
   for (const [i, { step, topic = 'election', write }] of selected.entries()) {
     const previous = selected[i - 1]?.step ?? step;
     const hasGap = planned.some((one) => previous < one.step && one.step < step);
-    const now = draft.at(step);
+    const now = draft.seekTo(step);
     draft.add('move', hasGap && draft.words.moreElections);
     draft.add(topic, ...write(now));
   }
 }
 
 class ElectionPlan {
-  readonly #draft: Draft;
+  readonly #draft: CaptionDraft;
   readonly #campaigns: Campaign[];
   readonly #planned: Planned[] = [];
   /** The campaigns whose start has a caption of its own. */
   readonly #announced: Campaign[] = [];
   readonly #toldFailures = new Set<string>();
 
-  constructor(draft: Draft) {
+  constructor(draft: CaptionDraft) {
     this.#draft = draft;
     this.#campaigns = campaignsOf(draft);
   }

@@ -7,7 +7,7 @@ import { type Call, logHas, type WriteEntry } from '../../model/milestones/index
 import { compareLogs } from '../../model/reach/connectivity.js';
 import { stagedEntry } from '../../moves/staging/staged-entries.js';
 import { overwritten } from '../../narration/phrases/logs.js';
-import { type Draft, type EventOf, only, sortedIds } from './draft.js';
+import { type CaptionDraft, type EventOf, only, sortedIds } from './draft.js';
 import { lastStepOf, type PostMove, withRefusal } from './recorded-moves.js';
 
 /** The writes of which a caption says that they are overwritten, and those of which it also says that they fail. */
@@ -29,20 +29,20 @@ interface Overwrite {
 const REPAIRS: readonly string[] = ['restart', 'resume', 'heal', 'mend', 'releaseLink'];
 
 /** The delivery of the message that has caused an event. */
-function deliveryOf({ run, span }: Draft, { cause }: EventView): EventOf<'delivered'> | undefined {
+function deliveryOf({ run, span }: CaptionDraft, { cause }: EventView): EventOf<'delivered'> | undefined {
   const [event] = cause === null ? [] : stateAt(run, span.end).events({ since: cause, limit: 1 });
   return event?.kind === 'delivered' ? event : undefined;
 }
 
 /** A step at which a delivered message is in flight, and that does not precede the move before its delivery. */
-function stepInFlight(draft: Draft, { message, step }: EventOf<'delivered'>): number {
+function stepInFlight(draft: CaptionDraft, { message, step }: EventOf<'delivered'>): number {
   const { run, span } = draft;
   const [sent] = message ? stateAt(run, span.end).lastEvents({ message, kinds: ['sent'] }) : [];
   const move = span.moves.findLast((one) => lastStepOf(one) < step);
   return Math.max(sent?.step ?? step, move ? lastStepOf(move) : 0);
 }
 
-function overwritesOf(draft: Draft): Overwrite[] {
+function overwritesOf(draft: CaptionDraft): Overwrite[] {
   const { run } = draft;
   const appended = draft.milestones('appended');
   const overwrites = new Map<string, Overwrite>();
@@ -68,7 +68,7 @@ function overwritesOf(draft: Draft): Overwrite[] {
 }
 
 /** An overwrite and the failure of its writes are one caption, unless a move comes between them. */
-export function tellOverwrites(draft: Draft): ToldWrites {
+export function tellOverwrites(draft: CaptionDraft): ToldWrites {
   const { run, words } = draft;
   const told: ToldWrites = { overwritten: new Set(), failed: new Set() };
   for (const { leader, entry, firstStep, step, servers, writes } of draft.select(overwritesOf(draft))) {
@@ -82,7 +82,7 @@ export function tellOverwrites(draft: Draft): ToldWrites {
     const holders = before
       .frame()
       .servers.flatMap(({ id }) => (logHas(before, id, [...writes].at(-1) ?? entry) ? id : []));
-    const now = draft.at(Math.max(step, ...(hasFailed ? failures.map((one) => one.step) : [])));
+    const now = draft.seekTo(Math.max(step, ...(hasFailed ? failures.map((one) => one.step) : [])));
     const { have, total } = now.network.tally(holders.map((id) => now.server(id)));
     const facts = { leader: now.name(leader), servers: now.names(sortedIds(servers)), wasOnMajority: 2 * have > total };
     // Only Raft's guarantees prove that an overwritten entry was not committed.
@@ -111,7 +111,7 @@ export function tellOverwrites(draft: Draft): ToldWrites {
 }
 
 /** Tells the snapshots that the user asks for, and each one that a leader sends: in flight, and when it is installed. */
-export function tellSnapshots(draft: Draft): void {
+export function tellSnapshots(draft: CaptionDraft): void {
   for (const move of draft.span.moves) if (move.actions[0]?.type === 'snapshot') tellCompaction(draft, move);
   // Every new learner needs the snapshot, for the same reason as the server before it.
   const isNews = ({ step, server }: EventView, i: number): boolean =>
@@ -121,20 +121,20 @@ export function tellSnapshots(draft: Draft): void {
     const delivery = deliveryOf(draft, installed);
     if (!delivery) continue;
     const { from, to } = delivery.data;
-    const now = draft.at(stepInFlight(draft, delivery));
+    const now = draft.seekTo(stepInFlight(draft, delivery));
     const [leader, follower] = [now.name(from), now.name(to)];
     draft.add('log', now.words.sendsSnapshot(follower, leader));
-    draft.at(installed.step);
+    draft.seekTo(installed.step);
     draft.add('log', draft.words.installs(follower, installed.data.index));
   }
 }
 
-function tellCompaction(draft: Draft, move: PostMove): void {
+function tellCompaction(draft: CaptionDraft, move: PostMove): void {
   const start = lastStepOf(move);
   const until = draft.beforeNextMove(start);
   const isAsked = (id: number | null): boolean => move.actions.some((one) => 'server' in one && one.server === id);
   const isTaking = draft
-    .at(start)
+    .seekTo(start)
     .run.frame()
     .servers.filter((one) => one.takingSnapshot && isAsked(one.id))
     .map(({ id }) => id);
@@ -151,12 +151,12 @@ function tellCompaction(draft: Draft, move: PostMove): void {
   if (done.length === 0) return;
   const servers = sortedIds(done.map(({ server }) => server ?? 0));
   const [index, ...others] = new Set(done.map(({ data }) => data.index));
-  const now = draft.at(step);
+  const now = draft.seekTo(step);
   draft.add('move', draft.words.compact(now.names(servers), servers.length, others.length === 0 ? index : undefined));
 }
 
 /** Replicate only here drops messages once. Says that the leader sends its entry again, and that it commits it. */
-export function tellResends(draft: Draft): void {
+export function tellResends(draft: CaptionDraft): void {
   const { run, span, words } = draft;
   for (const { staging } of span.moves) {
     const staged = staging && stagedEntry(run, staging);
@@ -176,27 +176,27 @@ export function tellResends(draft: Draft): void {
       .map((one) => deliveryOf(draft, one))
       .find((one) => one?.data.from === leader);
     if (!leader || !delivery) continue;
-    const name = draft.at(Math.max(staging.end + 1, stepInFlight(draft, delivery))).name(leader);
+    const name = draft.seekTo(Math.max(staging.end + 1, stepInFlight(draft, delivery))).name(leader);
     draft.add('log', words.sendsAgain(name, entry.index));
     const commit = draft
       .events('commitAdvanced')
       .find((one) => isInTime(one) && one.server === leader && one.data.to >= entry.index);
     // The answer to a write already tells of its commit.
     if (!commit || draft.milestones('committed').some(({ step }) => step === commit.step)) continue;
-    draft.at(commit.step);
+    draft.seekTo(commit.step);
     draft.add('log', words.commits(name, entry.index));
   }
 }
 
 /** After a repair, names the servers that catch up before the next move. After the last move, the ending does that. */
-export function tellCatchUps(draft: Draft): void {
+export function tellCatchUps(draft: CaptionDraft): void {
   const { span, words } = draft;
   const isBehind = (server: FrameServer, leader: FrameServer): boolean => server.lastIndex < leader.commitIndex;
   for (const move of span.moves.slice(0, -1).filter(({ actions }) => REPAIRS.includes(actions[0]?.type ?? ''))) {
     const start = lastStepOf(move);
     const until = draft.beforeNextMove(start);
     if (draft.steps('log').some((step) => start <= step && step <= until)) continue;
-    const { leader, members } = draft.at(start).network;
+    const { leader, members } = draft.seekTo(start).network;
     const lagging = members.flatMap((one) => (leader && isBehind(one, leader) ? one.id : []));
     const caughtUp = (): number[] => {
       const now = draft.now();

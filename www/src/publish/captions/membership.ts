@@ -13,7 +13,7 @@ import { stateAt } from '../../model/events/step-events.js';
 import { entryIn } from '../../model/logs/entry-history.js';
 import { logHas } from '../../model/milestones/index.js';
 import type { Situation } from '../../narration/moves/situation.js';
-import { type Draft, type EventOf, groupAdjacent, lastOf, only } from './draft.js';
+import { type CaptionDraft, type EventOf, groupAdjacent, lastOf, only } from './draft.js';
 import { type PostMove, withRefusal } from './recorded-moves.js';
 
 /** A request that the leader has accepted. */
@@ -24,7 +24,7 @@ interface Change {
   entry: StoredConfiguration;
 }
 
-export function tellMembership(draft: Draft): void {
+export function tellMembership(draft: CaptionDraft): void {
   const changes: Change[] = [];
   for (const move of draft.span.moves.filter(({ actions }) => actions[0]?.type === 'changeMembership')) {
     const event = draft.events('configurationChanged').find(({ step }) => step === move.step + 1);
@@ -45,7 +45,7 @@ export function tellMembership(draft: Draft): void {
     const learners = lastOf(group).entry.learners.filter((id) => group.some((one) => newLearners(one).includes(id)));
     if (!joinsAtOnce(group[0])) tellChange(draft, group[0]);
     else {
-      const now = draft.at(lastOf(group).move.step + 1);
+      const now = draft.seekTo(lastOf(group).move.step + 1);
       draft.add('move', draft.words.joinAsLearners(now.names(learners), learners.length));
     }
   }
@@ -55,26 +55,26 @@ const newLearners = ({ before, entry }: Change): number[] =>
   isJoint(entry) ? [] : entry.learners.filter((id) => !isMember(before, id));
 
 function entryOf(
-  { run }: Draft,
+  { run }: CaptionDraft,
   { step, server, data }: EventOf<'configurationChanged'>,
 ): StoredConfiguration | undefined {
   const entry = entryIn(stateAt(run, step), server ?? 0, data.index);
   return entry?.kind === 'configuration' ? parseConfiguration(entry) : undefined;
 }
 
-function tellRequest(draft: Draft, move: PostMove): void {
-  draft.at(move.step + 1);
+function tellRequest(draft: CaptionDraft, move: PostMove): void {
+  draft.seekTo(move.step + 1);
   const narration = draft.narrate(withRefusal(draft.run, move));
   draft.add('move', narration?.move, ...only(narration?.sentences, ['answer']));
 }
 
 /** A request adds nothing to a prompt result, unless the new voters confirm a client's request before that. */
-function tellChange(draft: Draft, change: Change): void {
+function tellChange(draft: CaptionDraft, change: Change): void {
   const { words } = draft;
   const { move, entry, before } = change;
   const step = move.step + 1;
   const committedAt = commitStepOf(draft, change);
-  const now = draft.at(step);
+  const now = draft.seekTo(step);
   const tally = now.network.tally([], { ...entry, votersOutgoing: [] });
   const quorum = before.voters.length !== entry.voters.length && words.quorumNow(tally);
   const names = (ids: readonly number[]): string[] => ids.map((id) => now.name(id));
@@ -85,17 +85,17 @@ function tellChange(draft: Draft, change: Change): void {
   if (isUsedEarly || !(isJoint(entry) || isPrompt(draft, change))) tellRequest(draft, move);
   if (isUsedEarly) draft.add('move', words.countsAtOnce, quorum);
   if (committedAt === undefined) tellLoss(draft, change);
-  else draft.add('membership', describeResult(draft, draft.at(committedAt), change), !isUsedEarly && quorum);
+  else draft.add('membership', describeResult(draft, draft.seekTo(committedAt), change), !isUsedEarly && quorum);
 }
 
 /** Whether a change is committed before the next move and the next leader. */
-function isPrompt(draft: Draft, change: Change): boolean {
+function isPrompt(draft: CaptionDraft, change: Change): boolean {
   const [from, to] = [change.move.step + 1, commitStepOf(draft, change) ?? Number.POSITIVE_INFINITY];
   return to <= draft.beforeNextMove(from) && !draft.milestones('elected').some(({ step }) => from < step && step <= to);
 }
 
 /** A change is lost once another entry is committed at its index, or its last copy is overwritten. */
-function tellLoss(draft: Draft, { move, leader, entry, before }: Change): void {
+function tellLoss(draft: CaptionDraft, { move, leader, entry, before }: Change): void {
   const { run, words } = draft;
   if (commitOf(draft, entry)) return;
   const [other] = commitsAt(draft, entry.index);
@@ -103,23 +103,23 @@ function tellLoss(draft: Draft, { move, leader, entry, before }: Change): void {
   const isGone = (step: number): boolean => ids.every((id) => logHas(stateAt(run, step), id, entry) === false);
   const loss = other ?? draft.events('entriesTruncated').find(({ step }) => step > move.step && isGone(step));
   if (!loss) return;
-  const now = draft.at(Math.max(loss.step, move.step + 1));
+  const now = draft.seekTo(Math.max(loss.step, move.step + 1));
   const kept = now.network.voters.filter(({ id }) => before.voters.includes(id) && !entry.voters.includes(id));
   draft.add('membership', other && words.commitsOther(entry.index), words.changeLost(now.name(leader)));
   draft.add('membership', kept.length > 0 && words.stillVote(now.names(kept), kept.length));
 }
 
-const commitsAt = (draft: Draft, index: number): EventOf<'commitAdvanced'>[] =>
+const commitsAt = (draft: CaptionDraft, index: number): EventOf<'commitAdvanced'>[] =>
   draft.events('commitAdvanced').filter(({ data }) => data.from < index && index <= data.to);
 
 /** The first server to commit an entry may compact it in the same step. */
-const commitOf = (draft: Draft, entry: StoredConfiguration): EventOf<'commitAdvanced'> | undefined =>
+const commitOf = (draft: CaptionDraft, entry: StoredConfiguration): EventOf<'commitAdvanced'> | undefined =>
   commitsAt(draft, entry.index).find(
     ({ step, server }, i) => logHas(stateAt(draft.run, step), server ?? 0, entry) ?? i === 0,
   );
 
 /** The step at which the change is committed. For a joint change, that is the entry that ends it. */
-function commitStepOf(draft: Draft, { move, entry }: Change): number | undefined {
+function commitStepOf(draft: CaptionDraft, { move, entry }: Change): number | undefined {
   const ends = draft
     .events('configurationChanged')
     .filter(({ step, data }) => isJoint(entry) && step > move.step && data.index > entry.index && !data.joint);
@@ -129,7 +129,7 @@ function commitStepOf(draft: Draft, { move, entry }: Change): number | undefined
   return commitOf(draft, entry) && commitOf(draft, last)?.step;
 }
 
-function describeResult(draft: Draft, now: Situation, change: Change): string {
+function describeResult(draft: CaptionDraft, now: Situation, change: Change): string {
   const { words } = draft;
   const { before, entry } = change;
   const learners = newLearners(change);

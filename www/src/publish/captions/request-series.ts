@@ -2,7 +2,7 @@
 
 import { type Call, isWrite, type Milestone } from '../../model/milestones/index.js';
 import type { UserMove } from '../../moves/user-move.js';
-import { type Draft, groupAdjacent } from './draft.js';
+import { type CaptionDraft, groupAdjacent } from './draft.js';
 import { lastStepOf, type PostMove } from './recorded-moves.js';
 
 /** A client that gets its answer later than this has had to wait. */
@@ -25,7 +25,7 @@ export type Series = [PostRequest, ...PostRequest[]];
 
 export const isRequest = ({ actions: [action] }: UserMove): boolean => action !== undefined && 'client' in action;
 
-export function requestSeries(draft: Draft): Series[] {
+export function requestSeries(draft: CaptionDraft): Series[] {
   const { moves, end } = draft.span;
   const calls = new Map(draft.milestones('called').map(({ step, call }) => [step, call]));
   const times = new Map(

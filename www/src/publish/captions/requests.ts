@@ -6,7 +6,7 @@ import { isUp } from '../../model/reach/connectivity.js';
 import { requestsOf } from '../../narration/moves/requests.js';
 import type { Situation } from '../../narration/moves/situation.js';
 import { copiesOf, describeOutlook, isOverwritten } from '../../narration/moves/writes.js';
-import { type Draft, lastOf, only } from './draft.js';
+import { type CaptionDraft, lastOf, only } from './draft.js';
 import type { ToldWrites } from './logs.js';
 import type { Requests, Target, WaitCause } from './post-strings.js';
 import { lastStepOf } from './recorded-moves.js';
@@ -15,7 +15,7 @@ import { isRequest, type PostRequest, PROMPT_MS, requestSeries, type Series } fr
 /** These causes last until the user or an election ends them. */
 const LASTING: readonly WaitCause['type'][] = ['noQuorum', 'paused', 'down'];
 
-export function tellRequests(draft: Draft, told: ToldWrites): void {
+export function tellRequests(draft: CaptionDraft, told: ToldWrites): void {
   const all = requestSeries(draft);
   const routine = all.filter(([one]) => one.isPrompt && isWrite(one.call) && one.answer?.answer === 'confirmed');
   for (const series of all) {
@@ -29,13 +29,13 @@ export function tellRequests(draft: Draft, told: ToldWrites): void {
     draft.milestones('answered').some((one) => one.call === call && one.answer === 'unanswered' && one.step < step);
   const overwritten = draft.milestones('overwritten').filter(({ call }) => !told.overwritten.has(call));
   for (const { step } of [...draft.milestones('committed'), ...overwritten].filter(hasGivenUp)) {
-    draft.at(step);
+    draft.seekTo(step);
     draft.add('request', ...draft.describe(['request'], step - 1));
   }
 }
 
 /** The sentences about the requests that still have no answer at the current step. */
-export function describeWaiting(draft: Draft, all: readonly Series[]): string[] {
+export function describeWaiting(draft: CaptionDraft, all: readonly Series[]): string[] {
   const { step } = draft.run.frame().header;
   return all.flatMap((series) => {
     const last = lastOf(series);
@@ -55,10 +55,10 @@ function nameRequests(now: Situation, requests: readonly [{ call: Call }, ...{ c
 }
 
 /** Returns whether it has said why the requests wait. Repeated requests that are answered promptly need only the caption of their answers. */
-function tellCall(draft: Draft, series: Series, { isRepeated }: { isRepeated: boolean }): boolean {
+function tellCall(draft: CaptionDraft, series: Series, { isRepeated }: { isRepeated: boolean }): boolean {
   const last = lastOf(series);
   const step = lastStepOf(last.move);
-  const now = draft.at(step, last.alone);
+  const now = draft.seekTo(step, last.alone);
   const target = targetOf(now, last);
   const isAnswered = last.answer !== undefined && last.answer.step <= step;
   const isAnswerNext = series.every(({ answer }) => answer && answer.step <= draft.beforeNextMove(step));
@@ -81,7 +81,7 @@ function targetOf(now: Situation, { alone }: PostRequest): Target | undefined {
 }
 
 /** Says why an answer is slow, or how far the request has come when the next move interrupts it. Returns whether it did. */
-function tellWait(draft: Draft, series: Series): boolean {
+function tellWait(draft: CaptionDraft, series: Series): boolean {
   const { run, span } = draft;
   const last = lastOf(series);
   const start = lastStepOf(last.move);
@@ -104,7 +104,7 @@ function tellWait(draft: Draft, series: Series): boolean {
 }
 
 /** The cause for which both the first and the last request wait, and so those between them. */
-function sharedCause(draft: Draft, series: Series): WaitCause | undefined {
+function sharedCause(draft: CaptionDraft, series: Series): WaitCause | undefined {
   const [first, last] = [series[0], lastOf(series)].map((one) => waitCause(draft.now(one.alone), one));
   return JSON.stringify(first) === JSON.stringify(last) ? last : undefined;
 }
@@ -131,11 +131,11 @@ function waitCause(now: Situation, { alone }: PostRequest): WaitCause | undefine
   return commitBlock?.type === 'noQuorum' ? { type: 'tooFewReplies', server } : undefined;
 }
 
-function tellAnswer(draft: Draft, series: Series, { isWaitTold }: { isWaitTold: boolean }): void {
+function tellAnswer(draft: CaptionDraft, series: Series, { isWaitTold }: { isWaitTold: boolean }): void {
   const { words } = draft;
   const last = lastOf(series);
   const step = Math.max(lastStepOf(last.move), ...series.map(({ answer }) => answer?.step ?? 0));
-  const now = draft.at(step, series[0].alone);
+  const now = draft.seekTo(step, series[0].alone);
   const { answer = 'unanswered', value = null } = last.answer ?? {};
   // `now` reads its own milestones, so it has other objects for the same calls.
   const calls = series.flatMap(({ alone }) => requestsOf(now, alone).map(({ call }) => call));

@@ -13,14 +13,14 @@ import { describeUnreached } from '../../narration/moves/links.js';
 import { describeMembership } from '../../narration/moves/membership.js';
 import type { Situation } from '../../narration/moves/situation.js';
 import { pictureKey } from '../../state/story/story-pictures.js';
-import type { Draft, Topic } from './draft.js';
+import type { CaptionDraft, Topic } from './draft.js';
 import { requestSeries } from './request-series.js';
 import { describeWaiting } from './requests.js';
 
 type Sentences = (string | false | undefined)[];
 
 /** Describes the cluster that the first move finds. */
-export function tellOpening(draft: Draft): void {
+export function tellOpening(draft: CaptionDraft): void {
   const describe = (): Sentences => {
     const now = draft.now();
     const { leader, members } = now.network;
@@ -32,16 +32,16 @@ export function tellOpening(draft: Draft): void {
 }
 
 /** Call it last. It has a caption of its own, unless the run ends at the step of another one. */
-export function tellEnding(draft: Draft): void {
+export function tellEnding(draft: CaptionDraft): void {
   const { span, words } = draft;
   const series = requestSeries(draft);
   const [last = span.start, previous = span.start] = draft.steps().reverse();
   const wasUnsafe = draft.milestones('violation').length > 0 && words.wasUnsafe;
   if (last >= span.end) {
     // What the last caption has just brought about needs no second mention.
-    const earlier = troubled(draft.at(previous)).map(({ id }) => id);
+    const earlier = troubled(draft.seekTo(previous)).map(({ id }) => id);
     const loss = describeLoss(draft);
-    const now = draft.at(span.end);
+    const now = draft.seekTo(span.end);
     const tells = (topic: Topic): boolean => draft.steps(topic).includes(last);
     const describe = tells('election') ? describeVacancy : describeLeadership;
     const leadership = tells('effect') || tells('state') ? [] : describe(draft, now, []);
@@ -76,10 +76,10 @@ export function tellEnding(draft: Draft): void {
 }
 
 /** A playing figure hides a caption when the picture changes. With Auto traffic it never settles. */
-const pictureOf = ({ run, span }: Draft): string => (span.hasTraffic ? '' : pictureKey(run));
+const pictureOf = ({ run, span }: CaptionDraft): string => (span.hasTraffic ? '' : pictureKey(run));
 
 /** The servers whose logs differed from the others for longer than it takes to replicate an entry. */
-function serversThatLagged(draft: Draft): number[] {
+function serversThatLagged(draft: CaptionDraft): number[] {
   const { run, span } = draft;
   const lacking = [...draft.steps('move'), ...draft.steps('log')].flatMap((step) => {
     const { servers } = stateAt(run, step).frame();
@@ -94,7 +94,7 @@ function serversThatLagged(draft: Draft): number[] {
 }
 
 /** Healing the network leaves its loss rates as they are. */
-export function describeLoss(draft: Draft): string | false {
+export function describeLoss(draft: CaptionDraft): string | false {
   const { run, words } = draft;
   const { step, servers } = run.frame().header;
   const links = new LinkHistory().at(step, servers, lossChanges(run), usualQuality(run.experiment.cluster.network));
@@ -105,7 +105,7 @@ export function describeLoss(draft: Draft): string | false {
 }
 
 /** Says that no leader can commit at this step, if that is so. */
-function describeVacancy({ words }: Draft, now: Situation): Sentences {
+function describeVacancy({ words }: CaptionDraft, now: Situation): Sentences {
   const { network, run } = now;
   const [former] = network.leaders;
   const obstacle = findObstacle(now);
@@ -117,7 +117,7 @@ function describeVacancy({ words }: Draft, now: Situation): Sentences {
   return [leader ? words.leadsAtTimes(now.name(leader)) : now.words.withoutMajority(now.name(former))];
 }
 
-function describeLeadership(draft: Draft, now: Situation, lagged: readonly number[]): Sentences {
+function describeLeadership(draft: CaptionDraft, now: Situation, lagged: readonly number[]): Sentences {
   const { words, span } = draft;
   const { leader, members } = now.network;
   if (!leader) {
@@ -147,7 +147,7 @@ function troubled({ network }: Situation): FrameServer[] {
 }
 
 /** Says what is wrong with any of these servers. */
-function describeProblems(draft: Draft, now: Situation, servers: readonly FrameServer[]): Sentences {
+function describeProblems(draft: CaptionDraft, now: Situation, servers: readonly FrameServer[]): Sentences {
   const { words, span } = draft;
   const { leader } = now.network;
   const describe = (some: readonly FrameServer[], say: (names: string, count: number) => string): string | false =>

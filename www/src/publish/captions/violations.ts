@@ -1,9 +1,9 @@
 // Tells the safety violations and the lost writes.
 
-import { type Draft, groupAdjacent } from './draft.js';
+import { type CaptionDraft, groupAdjacent } from './draft.js';
 
 /** One violation causes many more. Between two moves, each invariant and each sentence is told once. */
-export function tellViolations(draft: Draft, afterStep: number): void {
+export function tellViolations(draft: CaptionDraft, afterStep: number): void {
   const all = [...draft.milestones('violation'), ...draft.milestones('lost')]
     .filter(({ step }) => step > afterStep)
     .sort((a, b) => a.step - b.step);
@@ -12,7 +12,7 @@ export function tellViolations(draft: Draft, afterStep: number): void {
     for (const one of interval) {
       if (one.type === 'violation' && invariants.has(one.invariant)) continue;
       if (one.type === 'violation') invariants.add(one.invariant);
-      draft.at(one.step);
+      draft.seekTo(one.step);
       const texts = draft.describe(['violation'], one.step - 1).filter((text) => !told.has(text));
       for (const text of texts) told.add(text);
       draft.add('violation', ...texts);

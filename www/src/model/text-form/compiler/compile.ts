@@ -10,7 +10,7 @@ import { inLine } from '../parser/line.js';
 import { textError } from '../reasons.js';
 import type { CompiledLine, MembershipChange, Request, Script, Statement } from '../script.js';
 import { APPLY_MS, CATCH_UP_MS, END_MS, SETTLE_MS } from '../timing.js';
-import { Draft } from './draft.js';
+import { ScriptDraft } from './draft.js';
 import { elect, splitVote, transfer, waitForLeader } from './elections.js';
 import { giveLogs } from './given-logs.js';
 import { Membership } from './membership.js';
@@ -28,7 +28,7 @@ export interface Compiled {
 export class Compiler {
   readonly #statements: Statement[];
   readonly #names: string[];
-  readonly #draft: Draft;
+  readonly #draft: ScriptDraft;
   readonly #membership: Membership;
   readonly #labels = new Set<string>();
   readonly #highlights: string[] = [];
@@ -41,7 +41,7 @@ export class Compiler {
     const initial = new Set<Statement>(initialRules(script));
     this.#statements = script.statements.filter((one) => !initial.has(one));
     this.#names = script.settings.names ?? [];
-    this.#draft = new Draft(outline(script));
+    this.#draft = new ScriptDraft(outline(script));
     this.#membership = new Membership(this.#draft);
     checkButtons(script.buttons ?? [], this.#draft.all.length);
   }

@@ -12,7 +12,7 @@ import { leadership, type Observer, type Trial, Trials } from './trial.js';
 
 export const range = (count: number): number[] => Array.from({ length: Math.min(count, MAX_SERVERS) }, (_, i) => i + 1);
 
-export class Draft {
+export class ScriptDraft {
   /** The line that is being compiled. */
   line = 1;
   /** Every server, with those that are added later. */

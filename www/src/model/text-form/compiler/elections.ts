@@ -3,11 +3,11 @@
 import type { Cluster, MessageView, ScriptStep } from '../../../engine.js';
 import { textError } from '../reasons.js';
 import { CATCH_UP_MS, GAP_MS, INSTANT_MS, LATENCY_MS, ROUND_TRIP_MS } from '../timing.js';
-import type { Draft } from './draft.js';
+import type { ScriptDraft } from './draft.js';
 import { leadership, now, search } from './trial.js';
 import { FIRST_VERSION } from './versions.js';
 
-export async function elect(draft: Draft, server: number, waits: boolean): Promise<void> {
+export async function elect(draft: ScriptDraft, server: number, waits: boolean): Promise<void> {
   const timeout = draft.step({ type: 'timeout', server });
   const attempts: ScriptStep[][] = [
     [timeout],
@@ -40,12 +40,12 @@ function winnersOf(cluster: Cluster, attempt: ScriptStep[], settleMs: number): (
     .map(({ server }) => server);
 }
 
-const untilLeader = (draft: Draft, server: number): ScriptStep[] => [
+const untilLeader = (draft: ScriptDraft, server: number): ScriptStep[] => [
   { when: { type: 'leader', server }, withinMs: CATCH_UP_MS },
   draft.afterElection(),
 ];
 
-export async function transfer(draft: Draft, target: number, waits: boolean): Promise<void> {
+export async function transfer(draft: ScriptDraft, target: number, waits: boolean): Promise<void> {
   const server = await draft.id('leader');
   const request = draft.step({ type: 'transferLeadership', server, target });
   const steps = [request, ...untilLeader(draft, target)];
@@ -53,7 +53,7 @@ export async function transfer(draft: Draft, target: number, waits: boolean): Pr
   draft.add(...(waits ? steps : [request]));
 }
 
-export async function waitForLeader(draft: Draft): Promise<void> {
+export async function waitForLeader(draft: ScriptDraft): Promise<void> {
   const { leader, term } = await draft.look(leadership);
   if (await draft.awaitElection(term)) return;
   const later = [{ afterMs: 2 * draft.timeouts[1] }];
@@ -65,7 +65,7 @@ export async function waitForLeader(draft: Draft): Promise<void> {
  * The candidates time out together, and each voter gets the request of one of them a moment before the others. Each group is a
  * candidate and the voters that the text gives it.
  */
-export async function splitVote(draft: Draft, groups: number[][], waits: boolean): Promise<void> {
+export async function splitVote(draft: ScriptDraft, groups: number[][], waits: boolean): Promise<void> {
   const candidates = groups.map(([candidate = 0]) => candidate);
   draft.act(candidates.map((server) => ({ type: 'timeout', server })));
   const requests = await draft.look((cluster) => {

@@ -8,13 +8,13 @@ import { inLine } from '../parser/line.js';
 import { textError } from '../reasons.js';
 import type { Statement } from '../script.js';
 import { ROUND_TRIP_MS } from '../timing.js';
-import { type Draft, range } from './draft.js';
+import { range, type ScriptDraft } from './draft.js';
 
 /** The limits of the analysis. */
 const LIMITS = { servers: 7, entries: 16 };
 
 /** Adds the history. */
-export async function giveLogs(draft: Draft, lines: Extract<Statement, { type: 'log' }>[]): Promise<void> {
+export async function giveLogs(draft: ScriptDraft, lines: Extract<Statement, { type: 'log' }>[]): Promise<void> {
   const { servers, rules = {} } = draft.scenario.cluster;
   const given = new Map<number, { terms: number[]; line: number }>();
   for (const { logs, line } of lines) {

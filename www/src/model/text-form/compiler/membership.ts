@@ -6,7 +6,7 @@ import type { Action, Cluster, ScriptStep } from '../../../engine.js';
 import { textError } from '../reasons.js';
 import type { MembershipChange } from '../script.js';
 import { CATCH_UP_MS } from '../timing.js';
-import { type Draft, range } from './draft.js';
+import { range, type ScriptDraft } from './draft.js';
 
 interface Members {
   voters: number[];
@@ -25,11 +25,11 @@ interface Plan {
 }
 
 export class Membership {
-  readonly #draft: Draft;
+  readonly #draft: ScriptDraft;
   /** The result of the lines so far. It is unknown once a change has stopped in the middle, since that may be lost. */
   #members: Members | undefined;
 
-  constructor(draft: Draft) {
+  constructor(draft: ScriptDraft) {
     this.#draft = draft;
     this.#members = { voters: range(draft.scenario.cluster.servers), learners: [] };
   }

@@ -4,7 +4,7 @@ import type { Action, Cluster, MessageView } from '../../../engine.js';
 import { textError } from '../reasons.js';
 import type { Messages } from '../script.js';
 import { CATCH_UP_MS, INSTANT_MS, LATENCY_MS } from '../timing.js';
-import type { Draft } from './draft.js';
+import type { ScriptDraft } from './draft.js';
 import { now, search } from './trial.js';
 
 type Filter = (message: MessageView) => boolean;
@@ -12,7 +12,7 @@ type Filter = (message: MessageView) => boolean;
 type Found = MessageView & { selector: Extract<Action, { type: 'drop' }>['message'] };
 
 /** Stops when the next matching messages are halfway, or have arrived. */
-export async function waitForMessages(draft: Draft, messages: Messages, untilArrival: boolean): Promise<void> {
+export async function waitForMessages(draft: ScriptDraft, messages: Messages, untilArrival: boolean): Promise<void> {
   const matches = await filterOf(draft, messages);
   const first = await draft.look((cluster) => {
     // A second wait for the same kind goes on to the next message.
@@ -26,7 +26,7 @@ export async function waitForMessages(draft: Draft, messages: Messages, untilArr
 
 /** Acts on one message of each matching link, when it is halfway. `drop` and `deliver` take held messages first. */
 export async function actOnMessages(
-  draft: Draft,
+  draft: ScriptDraft,
   type: 'drop' | 'hold' | 'deliver',
   messages: Messages,
 ): Promise<void> {
@@ -42,7 +42,7 @@ export async function actOnMessages(
   }
 }
 
-async function filterOf(draft: Draft, { kind, from, to }: Messages): Promise<Filter> {
+async function filterOf(draft: ScriptDraft, { kind, from, to }: Messages): Promise<Filter> {
   const sender = from === undefined ? undefined : await draft.id(from);
   const receiver = to === undefined ? undefined : await draft.id(to);
   const isOfKind: Filter = (message) => {

@@ -5,7 +5,7 @@ import { quorumSize } from '../../cluster/majority.js';
 import { textError } from '../reasons.js';
 import type { Wait } from '../script.js';
 import { INSTANT_MS } from '../timing.js';
-import type { Draft } from './draft.js';
+import type { ScriptDraft } from './draft.js';
 import { now, search } from './trial.js';
 
 /** A write: the server that got it, and the number of steps up to and including it. */
@@ -19,7 +19,7 @@ export interface Write {
 const NEVER = { replication: 'neverReplicated', commit: 'neverCommittedHere', apply: 'neverApplied' } as const;
 
 export async function waitForServer(
-  draft: Draft,
+  draft: ScriptDraft,
   { until, server }: Extract<Wait, { type: 'waitForServer' }>,
 ): Promise<void> {
   const id = server === undefined ? undefined : await draft.id(server);
@@ -44,7 +44,7 @@ export async function waitForServer(
 
 /** A later term counts too, since a server can skip one. */
 export async function waitForTerm(
-  draft: Draft,
+  draft: ScriptDraft,
   { term, server }: Extract<Wait, { type: 'waitForTerm' }>,
 ): Promise<void> {
   const id = server === undefined ? undefined : await draft.id(server);
@@ -57,7 +57,7 @@ export async function waitForTerm(
 
 /** Waits for the entry of the last write or, in a text without one so far, for the leader's last entry. */
 export async function waitForEntry(
-  draft: Draft,
+  draft: ScriptDraft,
   { stage, servers }: Extract<Wait, { type: 'waitForEntry' }>,
   write: Write | undefined,
   voterSets: number[][],
@@ -82,7 +82,7 @@ export async function waitForEntry(
   if (!(await stopWhen(draft, isDone))) throw draft.error(textError(NEVER[stage], { index }));
 }
 
-async function entryOf(draft: Draft, write: Write | undefined): Promise<{ index: number; term: number }> {
+async function entryOf(draft: ScriptDraft, write: Write | undefined): Promise<{ index: number; term: number }> {
   const server = write ? write.server : await draft.id('leader');
   const entry = await draft.look((cluster) => {
     if (server === undefined || cluster.inspect(server).role !== 'leader') return undefined;
@@ -94,7 +94,7 @@ async function entryOf(draft: Draft, write: Write | undefined): Promise<{ index:
 }
 
 /** Stops just after the first time at which the run is as `holds` wants it, if there is one. */
-async function stopWhen(draft: Draft, holds: (cluster: Cluster) => boolean): Promise<boolean> {
+async function stopWhen(draft: ScriptDraft, holds: (cluster: Cluster) => boolean): Promise<boolean> {
   const timeMs = await draft.look((cluster) =>
     search(cluster, draft.patienceMs, () => (holds(cluster) ? now(cluster) : undefined)),
   );

@@ -4,13 +4,13 @@ import { type Failure, failureOf } from '../../../engine/error.js';
 import { parseHighlight, TARGET_WORDS } from '../../figure/highlight.js';
 import { highlightText } from '../../figure/highlight-text.js';
 import { pageError } from '../../reasons.js';
-import type { Draft } from '../compiler/draft.js';
+import type { ScriptDraft } from '../compiler/draft.js';
 import { leadership } from '../compiler/trial.js';
 import { textError } from '../reasons.js';
 import { inLine, Line, QUOTE, reworded } from './line.js';
 
 /** The targets, checked against the cluster. A highlight never changes the run, so `leader` does not wait for an election. */
-export async function resolveHighlight(draft: Draft, written: string, names: string[]): Promise<string> {
+export async function resolveHighlight(draft: ScriptDraft, written: string, names: string[]): Promise<string> {
   const plain = await withLeader(draft, withoutQuotes(written, draft.line, names), names);
   const text = plain.replace(
     /[^\s,]+/g,
@@ -71,7 +71,7 @@ function withoutQuotes(text: string, number: number, names: string[]): string {
 }
 
 /** `leader` in lower case is always the current leader, unless it is only a part of a name such as `old-leader`. */
-async function withLeader(draft: Draft, text: string, names: readonly string[]): Promise<string> {
+async function withLeader(draft: ScriptDraft, text: string, names: readonly string[]): Promise<string> {
   // A target such as `vote:S2` never begins with a server.
   const parts = new RegExp(`(?!(?<![^\\s,])leader:)${partsLike(['leader', ...names]).source}`, 'gi');
   const isLeader = (word: string): boolean => word === 'leader' || (/^leader$/i.test(word) && !names.includes(word));

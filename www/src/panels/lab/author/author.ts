@@ -17,14 +17,14 @@ export interface AuthorState {
   isRecording: boolean;
   /** The steps of the current run, while there is no draft or a recording is running. */
   recorded: { rows: Row[]; scriptLines: number };
-  draft: Draft | null;
+  draft: AuthorDraft | null;
   /** Conditions that hold now and can become assertions. */
   claims: readonly Condition[];
   canUndo: boolean;
 }
 
 /** The scenario being edited. */
-export interface Draft {
+export interface AuthorDraft {
   scenario: Scenario;
   rows: Row[];
   trial: Trial;
@@ -164,7 +164,7 @@ export class AuthorView extends PanelView {
       ${rows.length === 0 ? html`<p class="quiet">${words.noSteps}</p>` : stepList(rows, this.#host)}`;
   }
 
-  #draft(draft: Draft): TemplateResult {
+  #draft(draft: AuthorDraft): TemplateResult {
     const words = this.#words;
     const { scenario, rows, exports } = draft;
     return html`
@@ -226,7 +226,7 @@ export class AuthorView extends PanelView {
       <input type="text" name=${name} lang=${lang} maxlength="300" autocomplete="off" .value=${value} @input=${(event: Event) => this.#command(command(textOf(event)))} /></label>`;
   }
 
-  #editor({ editor }: Draft): TemplateResult {
+  #editor({ editor }: AuthorDraft): TemplateResult {
     const words = this.#words;
     const { isOpen, isLoading, problems } = editor;
     return html`

@@ -6,7 +6,7 @@ import type { Scenario } from '../../../model/index.js';
 import type { Problem } from '../../../model/scenario-problem.js';
 import type { AuthorState } from '../../../state/author-state.js';
 import { readText } from '../../../util/decode.js';
-import type { Draft, Trial } from './author.js';
+import type { AuthorDraft, Trial } from './author.js';
 import { finished, MAX_SCENARIO, type Times } from './draft.js';
 import { dryRun, linkTo } from './dry-run.js';
 import type { JsonEditor } from './editor.js';
@@ -79,7 +79,7 @@ export class DraftChecker {
     return this.#isAhead;
   }
 
-  get editor(): Draft['editor'] {
+  get editor(): AuthorDraft['editor'] {
     return { isOpen: this.#isOpen, isLoading: this.#isOpen && !this.#editor, problems: this.#problems };
   }
 

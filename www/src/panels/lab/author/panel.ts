@@ -15,7 +15,7 @@ import { hooksOf, type Mount, type PaneHooks, type PanelContext } from '../../..
 import { dispatch } from '../../../ui/view.js';
 import { download } from '../../../util/download.js';
 import { fileName } from '../../../util/file-name.js';
-import { AuthorView, type Draft } from './author.js';
+import { type AuthorDraft, AuthorView } from './author.js';
 import { claimsNow, isTrue } from './claims.js';
 import {
   type Annotation,
@@ -345,7 +345,7 @@ class AuthorPanel {
     });
   }
 
-  #drawn(draft: Scenario): Draft {
+  #drawn(draft: Scenario): AuthorDraft {
     const { times, trial, editor } = this.#checker;
     const rows = lastRows(draft.script, (step, at): Row => {
       const moves = ([-1, 1] as const).filter((by) => canMove(draft, at, by));
@@ -355,7 +355,7 @@ class AuthorPanel {
     return { scenario: draft, rows, trial, exports: this.#exports(draft), editor };
   }
 
-  #exports(draft: Scenario): Draft['exports'] {
+  #exports(draft: Scenario): AuthorDraft['exports'] {
     const { embedding } = this.#author;
     const { link } = this.#checker;
     const file = this.#fileOf(draft);
