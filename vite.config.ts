@@ -221,7 +221,14 @@ export default defineConfig({
             { name: 'pause', test: either(anyModule('util/yield'), /preload-helper/) },
             {
               name: 'boundary',
-              test: anyModule('engine/error', 'engine/arguments', 'util/key-event', 'util/language', 'util/prefetch'),
+              test: anyModule(
+                'engine/error',
+                'engine/arguments',
+                'util/capitalize',
+                'util/key-event',
+                'util/language',
+                'util/prefetch',
+              ),
             },
             { name: 'common', test: COMMON },
             {

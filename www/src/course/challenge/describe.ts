@@ -5,6 +5,7 @@ import { englishAction } from '../../engine/wording/events.js';
 import { exactMs } from '../../engine/wording/notation.js';
 import type { Language } from '../../i18n/index.js';
 import { chineseAction } from '../../i18n/zh/actions.js';
+import { capitalize } from '../../util/capitalize.js';
 import type { Move, Wait } from './types.js';
 
 /** A move as an instruction, for a button or the list of moves. In a baseline design's `run`, two moves have other names. */
@@ -35,5 +36,5 @@ function english(move: Move): string {
   if (move.type === 'timeout') return `Time out S${move.server}`;
   if (move.type === 'heartbeat') return `Send a heartbeat from S${move.server}`;
   const text = move.type === 'isolate' ? `isolate S${move.server}` : englishAction(move);
-  return text.charAt(0).toUpperCase() + text.slice(1);
+  return capitalize(text);
 }

@@ -1,7 +1,8 @@
+import { capitalize } from '../../util/capitalize.js';
 import { decimal } from '../numbers.js';
 
 const trials = (count: number): string => `${decimal(count)} ${count === 1 ? 'trial' : 'trials'}`;
-const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+const sentence = (text: string): string => `${capitalize(text)}.`;
 const areOff = (rules: string[]): string =>
   `${rules.map((rule) => `“${rule}”`).join(' and ')} ${rules.length === 1 ? 'is' : 'are'} off`;
 

@@ -4,6 +4,7 @@
 import type { Call, LostElectionCause, Reply, StepDown } from '../../model/milestones/index.js';
 import type { Tally } from '../../model/reach/connectivity.js';
 import type { UserMove } from '../../moves/user-move.js';
+import { capitalize } from '../../util/capitalize.js';
 import { z } from '../phrases/chinese.js';
 import { capitalise, copies, list, NOUNS, NOUNS_ZH, outOf, spellOut, totalZh } from '../phrases/counts.js';
 import { whyRefused } from '../phrases/votes.js';
@@ -86,8 +87,7 @@ export const en = {
     if (kind === 'cas') return `set ${key} to ${value} if it is ${expected ?? 'unset'}`;
     return kind === 'append' ? `append ${value} to ${key}` : kind === 'delete' ? `delete ${key}` : 'sync';
   },
-  request: (command: string, answer: Answer) =>
-    `${command.charAt(0).toUpperCase()}${command.slice(1)}: ${ANSWERS[answer]}.`,
+  request: (command: string, answer: Answer) => `${capitalize(command)}: ${ANSWERS[answer]}.`,
   mismatch: (key: string, expected: string | null) =>
     expected === null ? `${key} already had a value.` : `The value of ${key} was not ${expected}.`,
   writeToBoth: 'Write to both leaders.',

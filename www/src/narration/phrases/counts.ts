@@ -1,6 +1,7 @@
 // Counts of servers and of copies, and lists of servers.
 
 import type { Tally } from '../../model/reach/connectivity.js';
+import { capitalize } from '../../util/capitalize.js';
 
 /** A longer list of servers is replaced by their number. */
 const MAX_NAMES = 4;
@@ -29,7 +30,7 @@ export const listServers = {
 
 /** Capitalises a count such as “five servers” for the start of a sentence. Server names stay as they are. */
 export const capitalise = (servers: string, count: number): string =>
-  count > MAX_NAMES ? servers.charAt(0).toUpperCase() + servers.slice(1) : servers;
+  count > MAX_NAMES ? capitalize(servers) : servers;
 
 const isAlone = ({ total, of }: Tally): boolean => total === 1 && of === 'servers';
 

@@ -9,6 +9,7 @@ import { eventsOfStep, isBookkeeping, stateAt } from '../../model/events/step-ev
 import type { EventView, FrameServer } from '../../model/index.js';
 import { Reach } from '../../model/reach/reach.js';
 import { type SnapshotStage, snapshotStageOf } from '../../moves/next-change/snapshot-stages.js';
+import { capitalize } from '../../util/capitalize.js';
 import { shorten } from '../../util/shorten.js';
 import { type Phrase, say, voterCounts } from './phrases.js';
 
@@ -127,6 +128,6 @@ export class Step {
     ]);
     const text = this.t.happened({ ...event, data: Object.fromEntries(fields) }).replace(/[.。]$/, '');
     const startsWithName = text.startsWith(`${this.me} `);
-    return say(`${startsWithName ? text : text.charAt(0).toUpperCase() + text.slice(1)}.`, `${text}。`);
+    return say(`${startsWithName ? text : capitalize(text)}.`, `${text}。`);
   }
 }

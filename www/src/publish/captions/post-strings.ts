@@ -6,6 +6,7 @@ import { isRefusal } from '../../narration/moves/strings.js';
 import { z } from '../../narration/phrases/chinese.js';
 import { capitalise, list, NOUNS, outOf, spellOut, totalZh } from '../../narration/phrases/counts.js';
 import { whyRefused } from '../../narration/phrases/votes.js';
+import { capitalize } from '../../util/capitalize.js';
 import type { Language } from '../../util/language.js';
 
 /** Why a server starts an election. */
@@ -80,7 +81,6 @@ const MAX_LISTED = 3;
 
 const by = (count: number, one: string, many: string): string => (count === 1 ? one : many);
 /** Only for our own words. The names of servers and the users' keys stay as they are. */
-const upper = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 const some = (tally: Tally): string => outOf(tally.have, tally);
 const all = ({ total, of }: Tally): string => `${total === 2 ? 'both' : `all ${spellOut(total)}`} ${NOUNS[of]}s`;
 const isMajority = ({ have, total }: Tally): boolean => 2 * have > total;
@@ -89,9 +89,10 @@ const leads = ({ leader, term, isStill }: Leads): string => `${leader} ${isStill
 function requests(what: Requests): string {
   const { count } = what;
   if (what.kind === 'other') return `The request to ${what.command}`;
-  if (what.kind === 'read') return `${count === 1 ? 'The read' : upper(`${spellOut(count)} reads`)} of ${what.key}`;
+  if (what.kind === 'read')
+    return `${count === 1 ? 'The read' : capitalize(`${spellOut(count)} reads`)} of ${what.key}`;
   if (count <= MAX_LISTED) return `The ${by(count, 'write', 'writes')} ${list(what.entries)}`;
-  return `${upper(`${spellOut(count)} writes`)}, from ${what.entries[0]} to ${what.entries.at(-1)},`;
+  return `${capitalize(`${spellOut(count)} writes`)}, from ${what.entries[0]} to ${what.entries.at(-1)},`;
 }
 
 function because(cause: WaitCause): string {
@@ -149,7 +150,7 @@ const en = {
   linksCut: (links: string[]) => `The links ${list(links)} are cut.`,
   linksMended: (links: string[]) => `The links ${list(links)} are reconnected.`,
   dropped: (count: number, from: string, to: string) =>
-    `${upper(`${spellOut(count)} messages`)} from ${from} to ${to} are dropped.`,
+    `${capitalize(`${spellOut(count)} messages`)} from ${from} to ${to} are dropped.`,
   clockJumps: (server: string, time: string) => `${server}’s clock jumps forward by ${time}.`,
   jumpDeposes: (leader: string) => `The jump makes ${leader} step down.`,
   leaderLost: 'The cluster has lost its leader.',
@@ -232,7 +233,7 @@ const en = {
   haveAll: (tally: Tally) =>
     tally.total === 1
       ? ''
-      : `${tally.have === tally.total ? upper(all(tally)) : some(tally)} ${by(tally.have, 'has', 'have')} them.`,
+      : `${tally.have === tally.total ? capitalize(all(tally)) : some(tally)} ${by(tally.have, 'has', 'have')} them.`,
   mayTakeEffect: 'They may still take effect.',
 
   whyOverwritten: (leader: string, { isUncommitted }: { isUncommitted: boolean }) =>

@@ -1,6 +1,7 @@
 // What a picture has to leave out, or why it cannot be drawn. The command and the Embed page each word it for their own controls.
 
 import type { ViewName } from '../../model/figure/figure.js';
+import { capitalize } from '../../util/capitalize.js';
 import type { Language } from '../../util/language.js';
 
 /** What a picture has in place of a view that it cannot draw. */
@@ -65,7 +66,7 @@ export function describeProblem<K extends keyof Facts>(
   style: Language | 'command',
 ): string {
   const text = { en, zh, command }[style][problem.kind](problem);
-  return { en: `${text.charAt(0).toUpperCase()}${text.slice(1)}.`, zh: `${text}。`, command: text }[style];
+  return { en: `${capitalize(text)}.`, zh: `${text}。`, command: text }[style];
 }
 
 export class PictureError extends Error {

@@ -1,8 +1,9 @@
 // Terms and elections.
 
+import { capitalize } from '../../../util/capitalize.js';
 import { HARMS, type Pair } from '../symptoms/consequences.js';
 import type { Message } from '../types.js';
-import { capital, type N, type S, type Sent, type Wordings } from './wording.js';
+import type { N, S, Sent, Wordings } from './wording.js';
 
 type LastReply = N<'from' | 'replyTerm'> & { last: 'unasked' | 'stale' | 'refused' | 'repeated' | null };
 
@@ -35,7 +36,7 @@ export const ELECTIONS = {
   higherTermIgnored: (v: N<'from' | 'term' | 'currentTerm'> & S<'type' | 'role'> & { accepted: boolean }) => ({
     text: [
       `S${v.server}, a ${v.role}, ${v.accepted ? 'accepted' : 'received'} ${v.type} with term ${v.term} from S${v.from}, but stayed in term ${v.currentTerm}.`,
-      `S${v.server}（${capital(v.role)}）${v.accepted ? '接受' : '收到'}了 S${v.from} 发来的任期为 ${v.term} 的 ${v.type}，却仍停留在任期 ${v.currentTerm}。`,
+      `S${v.server}（${capitalize(v.role)}）${v.accepted ? '接受' : '收到'}了 S${v.from} 发来的任期为 ${v.term} 的 ${v.type}，却仍停留在任期 ${v.currentTerm}。`,
     ],
     harm: [
       'It follows a leader without adopting its term, so a leader of an earlier term could still overwrite its entries.',
@@ -52,7 +53,7 @@ export const ELECTIONS = {
   noStepDown: (v: N<'from' | 'term'> & S<'type' | 'role'>) => ({
     text: [
       `S${v.server} adopted the higher term ${v.term} from ${v.type} of S${v.from}, but is a ${v.role} instead of a follower.`,
-      `S${v.server} 从 S${v.from} 的 ${v.type} 得知了更高的任期 ${v.term}，但它的角色是 ${capital(v.role)}，没有转为 Follower。`,
+      `S${v.server} 从 S${v.from} 的 ${v.type} 得知了更高的任期 ${v.term}，但它的角色是 ${capitalize(v.role)}，没有转为 Follower。`,
     ],
     harm: HARMS.twoLeaders,
     cost: [
@@ -239,7 +240,7 @@ export const ELECTIONS = {
   notLeader: (v: N<'term'> & S<'role'> & { type: Message['type'] }) => ({
     text: [
       `S${v.server}, a ${v.role}, sent ${v.type} for term ${v.term}, which it has not won.`,
-      `S${v.server}（${capital(v.role)}）发送了任期 ${v.term} 的 ${v.type}，但它并未赢得该任期的选举。`,
+      `S${v.server}（${capitalize(v.role)}）发送了任期 ${v.term} 的 ${v.type}，但它并未赢得该任期的选举。`,
     ],
     harm: HARMS.divergence,
     hint: [
@@ -252,7 +253,7 @@ export const ELECTIONS = {
   noElectionTimer: (v: N<never> & S<'role' | 'handler'> & { timers: string[] }) => ({
     text: [
       `After ${v.handler}, S${v.server} is a ${v.role} without ${v.timers.length > 0 ? "the timer 'election', which starts its elections" : 'any timer'}. It cannot start an election until it sets one.`,
-      `${v.handler} 执行后，S${v.server} 是 ${capital(v.role)}，却没有${v.timers.length > 0 ? "用来发起选举的 'election' 定时器" : '任何定时器'}。设置定时器之前，它无法发起选举。`,
+      `${v.handler} 执行后，S${v.server} 是 ${capitalize(v.role)}，却没有${v.timers.length > 0 ? "用来发起选举的 'election' 定时器" : '任何定时器'}。设置定时器之前，它无法发起选举。`,
     ],
     hint: [
       "Call ctx.setTimer('election', 150 + 150 * ctx.random()) in the constructor, when you start an election and when you step down as leader. A timer fires only once, so a periodic one must be set again each time.",

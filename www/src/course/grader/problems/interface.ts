@@ -1,7 +1,8 @@
 // The interface.
 
+import { capitalize } from '../../../util/capitalize.js';
 import type { Pair } from '../symptoms/consequences.js';
-import { capital, type N, OFFSET, type S, type Wordings } from './wording.js';
+import { type N, OFFSET, type S, type Wordings } from './wording.js';
 
 const EXPECTED = {
   boolean: ['true or false', 'true 或 false'],
@@ -29,7 +30,7 @@ export const INTERFACE = {
   exception: (v: N<never> & S<'role' | 'call' | 'text'>) => ({
     text: [
       `S${v.server}, a ${v.role}, threw an exception in ${v.call}. ${v.text}`,
-      `S${v.server}（${capital(v.role)}）在 ${v.call} 中抛出了异常。${v.text}`,
+      `S${v.server}（${capitalize(v.role)}）在 ${v.call} 中抛出了异常。${v.text}`,
     ],
     hint: !/undefined|null|RangeError/.test(v.text)
       ? [

@@ -1,7 +1,8 @@
 // Logs.
 
+import { capitalize } from '../../../util/capitalize.js';
 import { HARMS, type Pair } from '../symptoms/consequences.js';
-import { capital, type N, OFFSET, type S, type Wordings } from './wording.js';
+import { type N, OFFSET, type S, type Wordings } from './wording.js';
 
 const CHECK_PREVIOUS: Pair = [
   'Reject AppendEntries unless your log has an entry at prevLogIndex whose term is prevLogTerm.',
@@ -56,7 +57,7 @@ export const LOGS = {
   followerAppends: (v: N<'index'> & S<'role' | 'handler'>) => ({
     text: [
       `S${v.server}, a ${v.role}, appended entry ${v.index} in ${v.handler}. Only a leader creates entries.`,
-      `S${v.server}（${capital(v.role)}）在 ${v.handler} 中追加了条目 ${v.index}。只有 Leader 才能创建条目。`,
+      `S${v.server}（${capitalize(v.role)}）在 ${v.handler} 中追加了条目 ${v.index}。只有 Leader 才能创建条目。`,
     ],
     harm: HARMS.divergence,
     hint:

@@ -22,7 +22,6 @@ export type Wordings = Record<string, (values: never) => Wording>;
 export type N<K extends string> = Record<K | 'server', number>;
 export type S<K extends string> = Record<K, string>;
 export type Sent = N<'to' | 'term'> & { type: Message['type'] };
-export const capital = (role: string): string => role.charAt(0).toUpperCase() + role.slice(1);
 export const ms = (time: number): string => `${Math.round(time)} ms`;
 
 export const OFFSET: Pair = [

@@ -1,6 +1,7 @@
 // Adds to a failure what its run showed: the state of the servers, the input of a call, a goroutine that was left behind.
 
-import { capital, ms } from '../problems/wording.js';
+import { capitalize } from '../../../util/capitalize.js';
+import { ms } from '../problems/wording.js';
 import { textOf } from '../problems.js';
 import { ownFields, quote } from '../simulation/validate.js';
 import type { World } from '../simulation/world.js';
@@ -38,7 +39,7 @@ export function failStalled(cluster: Cluster, problem: Problem, { since, group, 
 
 function stateOf({ id, state, lastApplied }: Server, stage: Stage, isConnected: boolean): Text {
   const { role, currentTerm, lastIndex, commitIndex, snapshot } = state;
-  const parts = [[`${role} in term ${currentTerm}`, `${capital(role)}，任期 ${currentTerm}`]];
+  const parts = [[`${role} in term ${currentTerm}`, `${capitalize(role)}，任期 ${currentTerm}`]];
   if (stage > 1)
     parts.push([
       `last index ${lastIndex}, commitIndex ${commitIndex}, applied up to ${lastApplied}`,

@@ -1,7 +1,8 @@
 // Reads the calls of a run without progress, and says what stopped or repeated, and since when.
 
+import { capitalize } from '../../../util/capitalize.js';
 import { ADVICE, type Advice } from '../problems/advice.js';
-import { capital, ms } from '../problems/wording.js';
+import { ms } from '../problems/wording.js';
 import { holds, isFromLeader } from '../simulation/log.js';
 import { ownFields } from '../simulation/validate.js';
 import type { Call, Cluster, Message, Server } from '../types.js';
@@ -57,7 +58,7 @@ function ignoredTerm({ id, state }: Server, calls: Calls): Found {
   const since = ms(same[0]?.atMs ?? 0);
   const text: Pair = [
     `S${id}, a ${state.role} in term ${state.currentTerm}, has ignored a higher term in ${message.type} from S${from} since ${since} (${times(same.length)}). The last one had term ${message.term}.`,
-    `从 ${since} 起，S${id}（${capital(state.role)}，任期 ${state.currentTerm}）${same.length} 次忽略了 S${from} 的 ${message.type} 中更高的任期，最后一次是任期 ${message.term}。`,
+    `从 ${since} 起，S${id}（${capitalize(state.role)}，任期 ${state.currentTerm}）${same.length} 次忽略了 S${from} 的 ${message.type} 中更高的任期，最后一次是任期 ${message.term}。`,
   ];
   return { text, advice: ADVICE.adoptTerm, call };
 }
