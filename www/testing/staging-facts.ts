@@ -1,6 +1,7 @@
 // Reads the English sentences about a staging move, and compares each fact in them with the run's events and state.
 
 import { expect } from 'vitest';
+import { ROLE } from '../src/engine/frame.js';
 import type { Cluster, EventView } from '../src/engine.js';
 import { en } from '../src/i18n/en/index.js';
 import { zh } from '../src/i18n/zh/index.js';
@@ -46,7 +47,7 @@ export function checkStagingFacts(run: Cluster, recorded: RecordedMove, place = 
 
 function claimsAbout(run: Cluster, { move, begin }: RecordedMove): Claims {
   const before = run.at(begin).frame();
-  const leadersBefore = before.servers.filter(({ role }) => role === 3).map(({ id }) => id);
+  const leadersBefore = before.servers.filter(({ role }) => role === ROLE.leader).map(({ id }) => id);
   const events = run.lastEvents({ since: before.header.events, limit: 1_000_000 });
   const all = <K extends EventView['kind']>(kind: K, server?: string | number) =>
     events.filter(

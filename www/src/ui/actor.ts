@@ -2,7 +2,7 @@ import type { Run } from '../engine/run.js';
 import type { Selection } from '../model/index.js';
 import type { MenuContent } from './controls/menu.js';
 
-/** Lets the user act on the stage of a run that takes no actions, for a page that carries them out itself. */
+/** Supplies the menus and partitions of the stage for a run that cannot take actions. The page then carries out the user's moves itself. */
 export interface Actor {
   canAct(): boolean;
   /** Whether the menu of a server, link or message has a move. */

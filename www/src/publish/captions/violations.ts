@@ -2,7 +2,10 @@
 
 import { type CaptionDraft, groupAdjacent } from './draft.js';
 
-/** One violation causes many more. Between two moves, each invariant and each sentence is told once. */
+/**
+ * Adds captions for the violations and lost writes after a step. One violation usually causes many more, so between two moves,
+ * each invariant gets only one caption, and no sentence is repeated.
+ */
 export function tellViolations(draft: CaptionDraft, afterStep: number): void {
   const all = [...draft.milestones('violation'), ...draft.milestones('lost')]
     .filter(({ step }) => step > afterStep)

@@ -16,7 +16,7 @@ const BADGE = 15;
 /** The widths to which a long name is shortened if it finds no room. */
 const TITLE_WIDTHS = [130, 80];
 
-/** The labels of a server, drawn relative to its center. From `CROWD` servers on, the lists are empty. */
+/** The labels around one server, with positions relative to its center. In a cluster of `CROWD` or more servers, no label is drawn. */
 export interface ServerLabels {
   server: FrameServer;
   notes: ServerNotes;
