@@ -10,9 +10,9 @@ import { describeCompaction, describeState } from './cluster.js';
 import { describeStepDown } from './elections.js';
 import { describeUnreached } from './links.js';
 import { type Narration, narrate } from './narrate.js';
-import { describeAnswer, describeRefusal, isFailedOrStale, type Request, requestsOf } from './requests.js';
+import { describeAnswer, describeRefusal, isFailedOrStale, requestsOf } from './requests.js';
 import { type Sentence, say } from './sentences.js';
-import type { Controls, Names, News, Situation } from './situation.js';
+import type { Controls, Names, News, Request, Situation } from './situation.js';
 import { describeOutlook, describeUnconfirmedWrites, hasTakenEffect, isOverwritten } from './writes.js';
 
 const en = {

@@ -11,9 +11,8 @@ import { z } from '../phrases/chinese.js';
 import { capitalise, NOUNS, NOUNS_ZH } from '../phrases/counts.js';
 import { describeUnaware, unawareOfRemoval } from './membership.js';
 import { describeMajorityOverwrite } from './overwrites.js';
-import type { Request } from './requests.js';
 import { type Sentence, say } from './sentences.js';
-import type { FreePlay, Situation } from './situation.js';
+import type { FreePlay, Request, Situation } from './situation.js';
 import { hasTakenEffect } from './writes.js';
 
 export { narrate } from './narrate.js';

@@ -2,15 +2,13 @@
 
 import { STATUS } from '../../engine/frame.js';
 import { isStale } from '../../model/clients/stale-reads.js';
-import type { FrameServer } from '../../model/index.js';
-import { type Call, hasLeases, isWrite, type Reply } from '../../model/milestones/index.js';
+import { type Call, hasLeases, isWrite } from '../../model/milestones/index.js';
 import { isUp } from '../../model/reach/connectivity.js';
 import type { UserMove } from '../../moves/user-move.js';
 import { describeState, findObstacle } from './cluster.js';
 import { describeMembership } from './membership.js';
 import { type Sentence, say } from './sentences.js';
-import type { News, Situation } from './situation.js';
-import type { Answer } from './strings.js';
+import type { News, Request, Situation } from './situation.js';
 import { copiesOf, describeOutlook, isOverwritten } from './writes.js';
 
 /**
@@ -18,16 +16,6 @@ import { copiesOf, describeOutlook, isOverwritten } from './writes.js';
  * operation may overlap the read and supply its value. The limits bound the work in a long history.
  */
 const [EARLIER_OPERATIONS, LATER_OPERATIONS] = [500, 64];
-
-export interface Request {
-  call: Call;
-  answer: Answer;
-  reply: Reply | undefined;
-  /** The server that was asked. */
-  server: FrameServer | undefined;
-  isStale: boolean;
-  asksForLease: boolean;
-}
 
 export function describeRequests(now: Situation): News | null {
   const [first, second] = requestsOf(now, now.move);

@@ -10,14 +10,14 @@ import {
   type Milestones,
   type MilestoneType,
   milestonesAround,
+  type Reply,
 } from '../../model/milestones/index.js';
 import { Reach } from '../../model/reach/reach.js';
 import { type StateBeforeMove, stateBefore, type UserMove } from '../../moves/user-move.js';
 import { type Language, languageIn } from '../../util/language.js';
 import { listServers } from '../phrases/counts.js';
-import type { Request } from './requests.js';
 import type { Sentence } from './sentences.js';
-import { en, zh } from './strings.js';
+import { type Answer, en, zh } from './strings.js';
 
 /** Everything that there is to say about a move. */
 export interface News {
@@ -26,6 +26,16 @@ export interface News {
   sentences: Sentence[];
   /** A request has failed, the cluster cannot work, or it has broken a guarantee. */
   isProblem: boolean;
+}
+
+export interface Request {
+  call: Call;
+  answer: Answer;
+  reply: Reply | undefined;
+  /** The server that was asked. */
+  server: FrameServer | undefined;
+  isStale: boolean;
+  asksForLease: boolean;
 }
 
 export type Names = Pick<CoreStrings, 'tag' | 'serverName' | 'isLabel'> & {
