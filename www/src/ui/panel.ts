@@ -62,12 +62,3 @@ export interface PaneHooks {
   /** Asks for another `update`. */
   onChange: () => void;
 }
-
-export function hooksOf({ store, invalidate }: PanelContext): PaneHooks {
-  return {
-    say: (kind, text) => store.host.announce(kind, text),
-    remark: (text, problem) => store.say(text, problem),
-    scheduleSave: () => store.loader.scheduleSave(),
-    onChange: invalidate,
-  };
-}

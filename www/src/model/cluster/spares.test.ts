@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { staysSpare } from '../../panels/lab/author/steps.js';
 import type { Action, Scenario } from '../index.js';
-import { staysSpare, withoutSpares } from './spares.js';
+import { withoutSpares } from './spares.js';
 
 test('a partition is described without the spares that a script never adds', () => {
   const partition: Action = { type: 'partition', groups: [[1], [2, 3, 4, 5]] };

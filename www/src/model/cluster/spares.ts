@@ -1,4 +1,4 @@
-import { type Action, type Frame, isSpare, type Scenario } from '../index.js';
+import { type Action, type Frame, isSpare } from '../index.js';
 
 /** A partition names the spares too, so that a server can be added while it lasts. Its description leaves them out. */
 export function withoutSpares(action: Action, isHidden: (server: number) => boolean): Action {
@@ -11,11 +11,4 @@ export function withoutSpares(action: Action, isHidden: (server: number) => bool
 export function isSpareIn({ servers }: Frame, server: number): boolean {
   const found = servers[server - 1];
   return found !== undefined && isSpare(found);
-}
-
-/** Whether a server of a scenario is a spare that its script never adds. */
-export function staysSpare({ cluster, script = [] }: Scenario, server: number): boolean {
-  const adds = (action?: Action) =>
-    action?.type === 'changeMembership' && Object.values(action).flat().includes(server);
-  return server > cluster.servers && !script.some((step) => adds(step.do));
 }

@@ -75,16 +75,3 @@ export function pauseOf(event: Happening): boolean | null {
   if (event.data.type === 'pause') return true;
   return event.data.type === 'resume' ? false : null;
 }
-
-/** The client at which an event happens. */
-export function clientOf(event: EventView): string | null {
-  switch (event.kind) {
-    case 'called':
-    case 'returned':
-    case 'redirected':
-    case 'resent':
-      return event.data.client ?? '?';
-    default:
-      return null;
-  }
-}

@@ -2,8 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import { clientOf, envelopeOf, linkChangeOf } from '../../model/events/event-facts.js';
+import { envelopeOf, linkChangeOf } from '../../model/events/event-facts.js';
 import { type EventView, KIND_NAMES } from '../../model/index.js';
+import { clientOf } from './history.js';
 import { busyRun, historyOf, scenario } from './testing.js';
 
 test('every event about a message tells its kind, its ends and its term', async () => {

@@ -1,4 +1,4 @@
-import { clientOf, type Envelope, envelopeOf } from '../../model/events/event-facts.js';
+import { type Envelope, envelopeOf } from '../../model/events/event-facts.js';
 import type { EventView, MessageKind } from '../../model/index.js';
 import { ClusterState, type ServerState } from './cluster-state.js';
 import type { Links } from './marks/links.js';
@@ -269,5 +269,18 @@ export class History {
     // What a server was before is only known from what it says next.
     if (last.term === null && event.kind === 'sent') Object.assign(last, post);
     if (post.term !== last.term || post.role !== last.role || post.status !== last.status) all.push({ ...post, at });
+  }
+}
+
+/** The client at which an event happens. */
+export function clientOf(event: EventView): string | null {
+  switch (event.kind) {
+    case 'called':
+    case 'returned':
+    case 'redirected':
+    case 'resent':
+      return event.data.client ?? '?';
+    default:
+      return null;
   }
 }

@@ -1,7 +1,7 @@
 import { MAX_LINES } from '../../../engine/shapes.js';
 import type { Cluster } from '../../../engine.js';
 import type { AuthorWords } from '../../../i18n/en/panels/author.js';
-import { staysSpare, withoutSpares } from '../../../model/cluster/spares.js';
+import { withoutSpares } from '../../../model/cluster/spares.js';
 import type { AuthorCommand } from '../../../model/commands/author-command.js';
 import type { Condition, RuleView, Scenario, Words } from '../../../model/index.js';
 import { isTooLong } from '../../../state/author-marks.js';
@@ -11,7 +11,7 @@ import { beginsModified } from '../../../state/queries/modified.js';
 import type { BranchStep } from '../../../state/runs/undo-stack.js';
 import { addressWith, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../../state/sharing/addresses.js';
 import { embedHtml } from '../../../state/sharing/embedding.js';
-import { hooksOf, type Mount, type PaneHooks, type PanelContext } from '../../../ui/panel.js';
+import type { Mount, PaneHooks, PanelContext } from '../../../ui/panel.js';
 import { dispatch } from '../../../ui/view.js';
 import { download } from '../../../util/download.js';
 import { fileName } from '../../../util/file-name.js';
@@ -33,7 +33,7 @@ import { DraftChecker } from './draft-checker.js';
 import { layOut } from './layout-json.js';
 import { Recorder } from './recorder.js';
 import { after, write } from './script-writer.js';
-import { lastRows, type Row } from './steps.js';
+import { lastRows, type Row, staysSpare } from './steps.js';
 
 /** Earlier drafts that are kept for Undo. */
 const MAX_PAST = 100;
@@ -379,4 +379,13 @@ class AuthorPanel {
 /** Which language was edited. Each has its own undo step. */
 function changedIn(before: Words | undefined, now: Words | null): string {
   return before?.en === now?.en ? 'zh' : 'en';
+}
+
+function hooksOf({ store, invalidate }: PanelContext): PaneHooks {
+  return {
+    say: (kind, text) => store.host.announce(kind, text),
+    remark: (text, problem) => store.say(text, problem),
+    scheduleSave: () => store.loader.scheduleSave(),
+    onChange: invalidate,
+  };
 }

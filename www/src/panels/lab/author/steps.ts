@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { AuthorWords } from '../../../i18n/en/panels/author.js';
 import type { PanelStrings } from '../../../i18n/index.js';
 import type { AuthorCommand } from '../../../model/commands/author-command.js';
-import type { Condition, ScriptStep, Words } from '../../../model/index.js';
+import type { Action, Condition, Scenario, ScriptStep, Words } from '../../../model/index.js';
 
 /** A line of the script, and when it is done. */
 export interface Row {
@@ -115,4 +115,11 @@ export function captionFields(
 
 export function textOf(event: Event): string {
   return (event.target as HTMLInputElement | HTMLTextAreaElement).value;
+}
+
+/** Whether a server of a scenario is a spare that its script never adds. */
+export function staysSpare({ cluster, script = [] }: Scenario, server: number): boolean {
+  const adds = (action?: Action) =>
+    action?.type === 'changeMembership' && Object.values(action).flat().includes(server);
+  return server > cluster.servers && !script.some((step) => adds(step.do));
 }
