@@ -1,4 +1,4 @@
-// Five stories, and their captions as reviewed transcripts. After a change of wording, read the new transcript against the events.
+// Five stories, and their captions as expected transcripts. After a change of wording, read the new transcript against the events.
 
 import { expect, test } from 'vitest';
 import { captionsOf, type Staging, stage } from '../../../testing/staged-posts.js';
@@ -18,7 +18,7 @@ const STORIES: Record<string, Staging> = {
   'cut-link': { servers: 3, lines: 'cut 1 2; play 2000' },
 };
 
-test.for(Object.entries(STORIES))('the post of %s has its reviewed captions', async ([name, staging]) => {
+test.for(Object.entries(STORIES))('the post of %s has its expected captions', async ([name, staging]) => {
   const run = await stage(staging);
   for (const language of ['en', 'zh'] as const) {
     const captions = await captionsOf(run, language);
