@@ -12,6 +12,7 @@ import { main, step } from './build/step.mjs';
 import { ensureBrowser, findBrowser } from './checks/browsers.mjs';
 import { saveArticlePosters } from './site/article-posters.mjs';
 import { screenshotDevtools } from './site/devtools-screenshot.mjs';
+import { saveManualPictures } from './site/manual-pictures.mjs';
 import { saveReadmeAnimation } from './site/readme-animation.mjs';
 import { screenshotSocialImage, showPartition } from './site/social-image.mjs';
 
@@ -109,6 +110,7 @@ main(async () => {
       if (await found.count()) await found.scrollIntoViewIfNeeded();
       await playground.locator('.side').screenshot({ path: join(OUT, `panel-${panel}.png`) });
     }
+    await saveManualPictures(browser, site.url, join(OUT, 'images'));
     await saveReadmeAnimation(browser, site.url, join(OUT, 'failover.gif'));
     await screenshotSocialImage(browser, site.url);
     await saveArticlePosters(browser, site.url);
@@ -116,7 +118,7 @@ main(async () => {
     await screenshotDevtools(site.url, join(OUT, 'devtools-breakpoint.png'));
     await site.close();
     note(
-      `the README's block and animation, Figure 8, a lesson, the Sandbox, the link preview, the posters, a breakpoint, and the panels ${Object.keys(PANELS).join(', ')}`,
+      `the README's block and animation, Figure 8, a lesson, the Sandbox, the guides' screens, the link preview, the posters, a breakpoint, and the panels ${Object.keys(PANELS).join(', ')}`,
     );
   });
 });

@@ -24,7 +24,8 @@ export async function screenshotSocialImage(browser, url) {
 }
 
 /**
- * Writes three values in the Sandbox, and cuts the leader off until the others have elected a new one.
+ * Cuts the leader off until the others have elected a new one, and writes to both. The old leader's write waits, and the new
+ * leader's is confirmed.
  *
  * @param {import('playwright-core').Page} page It prefers reduced motion, so that the run starts paused.
  * @param {string} url The built site.
@@ -35,16 +36,23 @@ export async function showPartition(page, url) {
     () => document.querySelector('raft-playground')?.cluster && 'tick' in Reflect.get(window, 'raft'),
   );
   await page.evaluate('void raft.tick(400)');
-  for (const name of ['Write', 'Write', 'Write', 'Partition']) {
+  const old = await page.evaluate('raft.leader()');
+  for (const name of ['Write', 'Partition']) {
     await page.getByRole('button', { name, exact: true }).click();
     await page.evaluate('void raft.tick(80)');
   }
   await page.evaluate('void raft.tick(250)');
+  await page.locator(`[data-server="${old}"]`).click();
+  await page.getByRole('menuitem', { name: 'Write here' }).click();
+  await page.evaluate('void raft.tick(20)');
+  await page.getByRole('button', { name: /^Write to S/ }).click();
+  await page.evaluate('void raft.tick(60)');
   await page.getByRole('tab', { name: 'Diagram' }).click();
-  // Playback brings back the sentence about the partition, in place of that about the last step.
+  // Playback brings back the sentence about the write, in place of that about the last step.
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await page.getByText('is the new leader').first().waitFor();
+  await page.locator('.narration b').waitFor();
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  for (const answer of ['x = 2 → ?', 'x = 3 → OK']) await page.locator('.bubble', { hasText: answer }).waitFor();
   await page.waitForLoadState('networkidle');
   await page.waitForTimeout(500);
 }
