@@ -14,6 +14,7 @@ import { fixture, RELEASES, runProgram } from '../../../www/testing/examples.js'
 import { openCluster } from '../../../www/testing/open-cluster.js';
 import { at } from '../build/paths.mjs';
 import { manualPages } from './pages.mjs';
+import { blogsReference } from './reference/blogs.mjs';
 import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from './source.mjs';
 
 const MARK_AS_NOT_RUN = 'If this example cannot run in a test, put <!-- not run: REASON --> on the line before it.';
@@ -81,9 +82,20 @@ test('no section only points to another page', () => {
   expect(files.filter((file) => onlyLink.test(readFileSync(at(file), 'utf8')))).toEqual([]);
 });
 
-test('every page is in one of the four parts', () => {
-  const groups = new Set(manualPages().map(({ group }) => group));
-  expect([...groups]).toEqual(['', 'Tutorials', 'How-to guides', 'Reference', 'Contributing']);
+test('every page is in a group, and the Chinese pages have their own', () => {
+  const pages = manualPages();
+  const groups = ['', 'Start', 'Host', 'Embed', 'Debug', 'Learn', 'Library', 'Reference', 'Contributing', '中文'];
+  expect([...new Set(pages.map(({ group }) => group))]).toEqual(groups);
+  expect(pages.filter(({ group, language }) => (group === '中文') !== (language === 'zh'))).toEqual([]);
+});
+
+test.for([
+  ['docs/blogs.md', 'en'],
+  ['docs/blogs.zh.md', 'zh'],
+] as const)('%s has the steps of the Embed page; `-u` rewrites them', async ([file, language]) => {
+  const [written, marker] = readFileSync(at(file), 'utf8').split(/^(<!-- The rest is generated.*-->)$/m);
+  expect(marker).toBeDefined();
+  await expect(`${written}${marker}\n\n${await blogsReference(language)}\n`).toMatchFileSnapshot(at(file));
 });
 
 test.each(['README.md', 'docs/rules.md'])('%s gives the number of switches', (file) => {

@@ -10,7 +10,6 @@ import { layout } from './layout.mjs';
 import { createMarkdown } from './markdown.mjs';
 import { linkTo, manualPages } from './pages.mjs';
 import { apiReferences } from './reference/api.mjs';
-import { blogsReference } from './reference/blogs.mjs';
 import { problemsReference } from './reference/problems.mjs';
 import { rulesReference } from './reference/rules.mjs';
 import { scenarioReference } from './reference/scenario.mjs';
@@ -48,8 +47,6 @@ async function withReferences(texts) {
   const references = new Map([
     ['scenario', scenarioReference()],
     ['tokens', tokensReference()],
-    ['blogs en', await blogsReference('en')],
-    ['blogs zh', await blogsReference('zh')],
     ['problems', await problemsReference()],
     ['rules', await rulesReference()],
     ...Object.entries(apiReferences(entries)).map(([entry, text]) => [`api ${entry}`, text]),

@@ -6,6 +6,9 @@ import { sectionsOf } from './sections.mjs';
 
 /** @typedef {import('./pages.mjs').ManualPage} ManualPage */
 
+/** The sidebar opens these only on their own pages. */
+const FOLDED_GROUPS = ['Learn', 'Library', 'Reference', 'Contributing'];
+
 /** @param {{ entry: ManualPage, pages: ManualPage[], content: string }} data */
 export function layout({ entry, pages, content }) {
   const title = `${entry.title} · Raft playground`;
@@ -62,7 +65,11 @@ function navigation(current, pages) {
   return [...new Set(pages.map(({ group }) => group))]
     .map((group) => {
       const links = pages.filter((page) => page.group === group).map(link);
-      return `${group && `<p>${escapeHtml(group)}</p>`}<ul>${links.join('')}</ul>`;
+      const list = `<ul>${links.join('')}</ul>`;
+      if (FOLDED_GROUPS.includes(group))
+        return `<details${group === current.group ? ' open' : ''}><summary>${escapeHtml(group)}</summary>${list}</details>`;
+      const { language } = pages.find((page) => page.group === group);
+      return `${group && `<p lang="${language}">${escapeHtml(group)}</p>`}${list}`;
     })
     .join('\n');
 }

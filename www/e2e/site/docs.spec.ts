@@ -41,6 +41,19 @@ test('the manual has a live figure, and its search finds a method', { tags: 'qui
   expect(problems).toEqual([]);
 });
 
+test('the sidebar shows the three uses, and opens another group only on its pages', async () => {
+  const { page } = await site.visit('docs/');
+  const link = (name: string) =>
+    page.getByRole('navigation', { name: 'Manual' }).getByRole('link', { name, exact: true });
+  const shown = (...names: string[]) => Promise.all(names.map((name) => link(name).isVisible()));
+  await expect.poll(() => shown('Hosting', 'Make a figure', 'Debugging in the browser')).toEqual([true, true, true]);
+  await expect
+    .poll(() => shown('Lessons', 'The explorer', 'Benchmarks', 'Tests'))
+    .toEqual([false, false, false, false]);
+  await page.goto(`${site.url}docs/sweeps.html`);
+  await expect.poll(() => shown('Lessons', 'The explorer', 'Hosting')).toEqual([false, true, true]);
+});
+
 test('a Chinese page is in the navigation, and declares its language', async () => {
   const { page, problems } = await site.visit('docs/');
   await page.locator('#pages a:lang(zh)', { hasText: '中文简介' }).click();
@@ -54,8 +67,8 @@ test('the search has a moved section only at its new address', () => {
   const sections: { url: string; heading: string }[] = JSON.parse(read('search.json'));
   expect(sections.filter(({ heading }) => heading === 'MkDocs').map(({ url }) => url)).toEqual([
     'blogs.html#mkdocs',
-    'blogs.zh.html#mkdocs',
     'generators.html#mkdocs',
+    'blogs.zh.html#mkdocs',
   ]);
 });
 
@@ -72,6 +85,7 @@ test('no heading has the id of another element', () => {
 test('on a phone the pages are in a drawer, and no page scrolls sideways', async () => {
   const { page, problems } = await site.visit('docs/', { viewport: { width: 390, height: 844 } });
   await page.getByRole('button', { name: 'Pages' }).click();
+  await page.locator('#pages').getByText('Library', { exact: true }).click();
   await page.locator('#pages').getByRole('link', { name: 'Sweeps and shrinking' }).click();
   await page.waitForURL(/sweeps\.html$/);
   await expect.poll(() => faults(page)).toEqual([]);
