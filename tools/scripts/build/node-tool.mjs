@@ -14,11 +14,15 @@ import { at, generated } from './paths.mjs';
  */
 export async function bundleTool(entry) {
   // In a fresh clone, the packages are installed after this file has been loaded.
-  const [{ build }, { lessonFiles }] = await Promise.all([import('vite'), import('../site/lesson-files.mjs')]);
+  const [{ build }, { lessonFiles }, { corePlaces }] = await Promise.all([
+    import('vite'),
+    import('../site/lesson-files.mjs'),
+    import('./core-places.mjs'),
+  ]);
   const result = await build({
     configFile: false,
     logLevel: 'error',
-    plugins: [lessonFiles],
+    plugins: [lessonFiles, corePlaces],
     ssr: { noExternal: true },
     build: { ssr: at(entry), write: false, rolldownOptions: { output: { codeSplitting: false } } },
   });
