@@ -34,8 +34,9 @@ export async function blogsReference(language) {
     const origin = blog.publish ? '' : 'https://example.org';
     const steps = stepsFor(blog, FILE, { kind: 'folder', origin, path: '/blog/' }).map(
       ({ text, code, syntax = 'html' }, index) => {
-        const block = code ? `\n\n\`\`\`${syntax}\n${code}\n\`\`\`` : '';
-        return `${index + 1}. ${text[language]}${block}`.replaceAll('\n', '\n   ');
+        const note = syntax === 'js' ? '<!-- not run: it belongs in the configuration of a blog -->\n' : '';
+        const block = code ? `\n\n${note}\`\`\`${syntax}\n${code}\n\`\`\`` : '';
+        return `${index + 1}. ${text[language]}${block}`.replace(/\n(?=.)/g, '\n   ');
       },
     );
     const about = (blog.publish ? words.address : '') + blog.aboutAddress[language];
