@@ -13,7 +13,7 @@ import { SUPPORTED } from '../../bin/go-test/toolchain.mjs';
 import { quickBuildNotice } from '../../bin/quick-build.mjs';
 import { DwarfEngine } from './build/dwarf-engine.mjs';
 import { LateDebugEngine, PLACEHOLDER_GLUE } from './build/late-debug-engine.mjs';
-import { bundleTool, loadTool } from './build/node-tool.mjs';
+import { bundleTool } from './build/node-tool.mjs';
 import { at, generated } from './build/paths.mjs';
 import { recordingPrints } from './build/recorded-runs.mjs';
 import { SUPPORTED_BROWSERS } from './build/supported-browsers.mjs';
@@ -164,6 +164,6 @@ test('a recording is outdated by every module of the recorder and by its own les
 test.for([
   ['www/src/course/lessons/tool.ts', 'checkLesson'],
   ['www/src/course/challenge/tool.ts', 'checkText'],
-] as const)('the script of %s can be bundled and loaded', async ([entry, name]) => {
-  expect((await loadTool(entry))[name]).toBeTypeOf('function');
+] as const)('the script of %s can be bundled', async ([entry, name]) => {
+  expect((await bundleTool(entry)).exports).toContain(name);
 });

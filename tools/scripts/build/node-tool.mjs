@@ -14,15 +14,17 @@ import { at, generated } from './paths.mjs';
  */
 export async function bundleTool(entry) {
   // In a fresh clone, the packages are installed after this file has been loaded.
-  const [{ build }, { lessonFiles }, { corePlaces }] = await Promise.all([
+  const [{ build, runnerImport }, { lessonFiles }] = await Promise.all([
     import('vite'),
     import('../site/lesson-files.mjs'),
-    import('./core-places.mjs'),
   ]);
+  // This plugin imports TypeScript itself.
+  /** @type {{ module: typeof import('./core-places.mjs') }} */
+  const { module } = await runnerImport(at('tools/scripts/build/core-places.mjs'), { logLevel: 'error' });
   const result = await build({
     configFile: false,
     logLevel: 'error',
-    plugins: [lessonFiles, corePlaces],
+    plugins: [lessonFiles, module.corePlaces],
     ssr: { noExternal: true },
     build: { ssr: at(entry), write: false, rolldownOptions: { output: { codeSplitting: false } } },
   });
