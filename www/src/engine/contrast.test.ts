@@ -16,7 +16,7 @@ const PINNED: Pinned[] = JSON.parse(read('../../../raft-sim/tests/all/contrast/p
 
 let glue: Glue;
 beforeAll(async () => {
-  glue = await createGlue(await WebAssembly.compile(read('generated/raft_workshop_bg.wasm')));
+  glue = await createGlue(await WebAssembly.compile(read('../generated/raft_workshop_bg.wasm')));
 });
 
 test('a run is the native run, bit for bit', () => {
