@@ -3,6 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { runnerImport } from 'vite';
 import { loadTool } from './build/node-tool.mjs';
 import { at } from './build/paths.mjs';
 import { readLesson } from './site/lesson-files.mjs';
@@ -15,7 +16,10 @@ if (ids.length === 0) {
   console.error('usage: npm run lesson -- ID… [--quiet] [--trace=RUN]');
   process.exit(2);
 }
-const { checkLesson, traceScript } = await loadTool('www/src/course/lessons/tool.ts');
+// The plugin imports TypeScript, so Vite loads it.
+/** @type {{ module: typeof import('./build/core-places.mjs') }} */
+const { module } = await runnerImport(at('tools/scripts/build/core-places.mjs'), { logLevel: 'error' });
+const { checkLesson, traceScript } = await loadTool('www/src/course/lessons/tool.ts', [module.corePlaces]);
 for (const id of ids) {
   /** @type {string[]} */
   let problems = [];

@@ -16,6 +16,7 @@ import { LateDebugEngine, PLACEHOLDER_GLUE } from './build/late-debug-engine.mjs
 import { bundleTool } from './build/node-tool.mjs';
 import { at, generated } from './build/paths.mjs';
 import { recordingPrints } from './build/recorded-runs.mjs';
+import { run } from './build/run.mjs';
 import { SUPPORTED_BROWSERS } from './build/supported-browsers.mjs';
 import { NIGHTLY_GROUPS } from './checks/nightly-groups.mjs';
 import { errorsOutside } from './checks/script-types.mjs';
@@ -162,8 +163,8 @@ test('a recording is outdated by every module of the recorder and by its own les
 });
 
 test.for([
-  ['www/src/course/lessons/tool.ts', 'checkLesson'],
-  ['www/src/course/challenge/tool.ts', 'checkText'],
-] as const)('the script of %s can be bundled', async ([entry, name]) => {
-  expect((await bundleTool(entry)).exports).toContain(name);
+  ['lesson', 'first-election'],
+  ['challenge', 'apply-twice'],
+] as const)('npm run %s checks %s', async ([script, id]) => {
+  await expect(run(process.execPath, [at(`tools/scripts/${script}.mjs`), id])).resolves.toContain(`✓ ${id}`);
 });

@@ -10,21 +10,16 @@ import { at, generated } from './paths.mjs';
  * Node cannot run the TypeScript sources, so they are bundled. That takes a second, so no bundle is kept.
  *
  * @param {string} entry Relative to the repository's root.
+ * @param {import('vite').Plugin[]} [plugins] For virtual modules that only this tool imports.
  * @returns {Promise<import('vite').Rolldown.OutputChunk>}
  */
-export async function bundleTool(entry) {
+export async function bundleTool(entry, plugins = []) {
   // In a fresh clone, the packages are installed after this file has been loaded.
-  const [{ build, runnerImport }, { lessonFiles }] = await Promise.all([
-    import('vite'),
-    import('../site/lesson-files.mjs'),
-  ]);
-  // This plugin imports TypeScript itself.
-  /** @type {{ module: typeof import('./core-places.mjs') }} */
-  const { module } = await runnerImport(at('tools/scripts/build/core-places.mjs'), { logLevel: 'error' });
+  const [{ build }, { lessonFiles }] = await Promise.all([import('vite'), import('../site/lesson-files.mjs')]);
   const result = await build({
     configFile: false,
     logLevel: 'error',
-    plugins: [lessonFiles, module.corePlaces],
+    plugins: [lessonFiles, ...plugins],
     ssr: { noExternal: true },
     build: { ssr: at(entry), write: false, rolldownOptions: { output: { codeSplitting: false } } },
   });
@@ -48,5 +43,5 @@ export async function importBundle({ name, code }) {
   }
 }
 
-/** @param {string} entry */
-export const loadTool = async (entry) => importBundle(await bundleTool(entry));
+/** @param {Parameters<typeof bundleTool>} args */
+export const loadTool = async (...args) => importBundle(await bundleTool(...args));
