@@ -60,6 +60,18 @@ test.each([
   await expect.poll(() => isInView(button('Crash'))).toBe(true);
 });
 
+test.each([
+  [1366, 660, CLUSTER],
+  [390, 664, CLUSTER],
+  [1366, 660, '#lesson=figure-8'],
+  [390, 664, '#lesson=figure-8'],
+])('at %i × %i the five logs of %s need no scrollbar', async (width, height, path) => {
+  ({ page } = await site.visit(path, { viewport: { width, height }, reducedMotion: 'reduce' }));
+  const logs = (await ready(page)).locator('.logs');
+  await logs.getByRole('rowheader', { name: /S5/ }).waitFor();
+  await expect.poll(() => logs.evaluate((node) => node.scrollHeight - node.clientHeight)).toBe(0);
+});
+
 test('in one column, a sheet leaves every log in view', async () => {
   await open(810);
   for (const sheet of ['Client request', 'Membership']) {
