@@ -166,7 +166,7 @@ test("the dialog's iframe takes the figure's height; a sandboxed one fits it, or
 
   const heights: number[] = [];
   for (const sandbox of ['', 'sandbox="allow-scripts"', 'sandbox']) {
-    const post = code.replace(/height="\d+"/, `height="400" ${sandbox}`);
+    const post = code.replace(/height="\d+"/, `height="400" ${sandbox}`).replace(/height:\d+px/, 'height:400px');
     const { page } = await site.visit(blog.publish(post, { 'raft/vote.html': html }), { viewport: PHONE });
     const figure = page.frameLocator('iframe').locator('raft-playground');
     if (sandbox === 'sandbox') await figure.locator('.raft-poster svg').first().waitFor();

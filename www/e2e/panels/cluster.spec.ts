@@ -363,8 +363,11 @@ test('no accessibility fault that axe can find, with everything on it', async ()
     cluster.act({ type: 'setLoss', a: 1, b: 2, permille: 500 });
   });
   await element.locator('[data-server="2"]').focus();
-  await page.keyboard.press('m');
+  // The link's form comes first, because L does nothing while the partition's form is open.
   await page.keyboard.press('l');
+  await element.locator('.link-form:focus-within').waitFor();
+  await element.locator('[data-server="2"]').press('m');
+  await element.locator('.server.picked').waitFor();
   await expect.poll(() => element.locator('.link-form').count()).toBe(1);
   await expect.poll(() => faultsIn(element.locator('.main'))).toEqual([]);
 });
