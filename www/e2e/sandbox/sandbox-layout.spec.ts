@@ -72,6 +72,19 @@ test.each([
   await expect.poll(() => logs.evaluate((node) => node.scrollHeight - node.clientHeight)).toBe(0);
 });
 
+test.each([610, 660, 900])('at a height of %i px, opening a form moves no button of the toolbar', async (height) => {
+  await open(1366, height, '#scenario=joint-consensus');
+  const bottom = async () => (await boxOf(button('More'))).bottom;
+  await element.locator('[data-server="2"]').press('m');
+  await element.locator('.tool-sheet').waitFor();
+  const card = element.locator('.tool-row');
+  await expect.poll(() => card.evaluate((node) => node.scrollHeight - node.clientHeight)).toBe(0);
+  const withForm = await bottom();
+  await page.keyboard.press('Escape');
+  await element.locator('.tool-sheet').waitFor({ state: 'hidden' });
+  await expect.poll(bottom).toBeCloseTo(withForm, 0);
+});
+
 test('in one column, a sheet leaves every log in view', async () => {
   await open(810);
   for (const sheet of ['Client request', 'Membership']) {
