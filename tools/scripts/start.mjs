@@ -39,5 +39,7 @@ main(async () => {
   // Only the commands need the package, so the site is served even if this fails.
   await buildPackage().catch((error) => console.error(explanation(error)));
   if (debugEngine) await addToSite(() => debugEngine.complete(() => buildDebugModule(toolchain, true)));
+  // This builds nothing, but prints the line that the README tells readers to wait for.
+  else await buildDebugModule(toolchain, true);
   await dwarfEngine?.complete(() => buildDwarfModule(toolchain), DWARF_FOLDER);
 });
