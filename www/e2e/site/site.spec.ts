@@ -10,7 +10,12 @@ for (const path of ['#sandbox', 'blog-post.html']) {
   test(`/${path} loads under a sub-path and a strict content security policy`, { tags: 'quick' }, async () => {
     const { page, problems } = await site.visit(path);
     await page.waitForFunction(() => customElements.get('raft-playground') !== undefined);
-    await page.waitForLoadState('networkidle');
+    for (const element of await page.locator('raft-playground').all()) {
+      await element.scrollIntoViewIfNeeded();
+      await element.locator('[part~="playground"]').first().waitFor();
+    }
+    // In Firefox, Playwright may never report this state, although no request is open.
+    if (browserName === 'chromium') await page.waitForLoadState('networkidle');
     expect(problems).toEqual([]);
   });
 }
