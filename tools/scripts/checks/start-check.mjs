@@ -30,6 +30,7 @@ async function checkStart() {
   /** @type {(what: string, holds: () => boolean | Promise<boolean>) => Promise<void>} */
   const waitUntil = async (what, holds) => {
     while (isRunning()) {
+      if (output.includes('✗')) throw new Error('A step of npm start failed.');
       if (await holds()) return;
       await setTimeout(POLL_MS);
     }
@@ -37,8 +38,8 @@ async function checkStart() {
   };
 
   try {
-    for (const path of PATHS) await waitUntil(`served ${path}`, () => isServed(path));
     for (const line of LINES) await waitUntil(`printed "${line}"`, () => output.includes(line));
+    for (const path of PATHS) await waitUntil(`served ${path}`, () => isServed(path));
   } finally {
     if (server.pid !== undefined && isRunning()) process.kill(-server.pid);
     await closed;
