@@ -51,6 +51,7 @@ interface Tracked {
  *
  * A key stands for one state of the user's work. New work takes a fresh key, and deletes the record that it continues.
  * So no page overwrites the work of another, and none has to read or to hold a lock before it writes.
+ * A tab of 0.1.10 reuses its key for new work, so a run that comes from one moves to a fresh key at once.
  */
 export class SandboxRuns implements RecentRuns {
   readonly paths = pathsOfPage();
@@ -141,7 +142,10 @@ export class SandboxRuns implements RecentRuns {
 
   recall(run: Run, stored: unknown): void {
     const entry = readEntry(stored);
-    this.#tracked.set(run, { entry, isDirty: !entry.isSaved });
+    const tracked = { entry, isDirty: !entry.isSaved };
+    this.#tracked.set(run, tracked);
+    // This may be the duplicate of a tab of 0.1.10.
+    if (entry.key && !('isSaved' in Object(stored))) this.#markDirty(tracked);
   }
 
   async onSessionRead(session: StoredSession): Promise<void> {
@@ -208,13 +212,15 @@ export class SandboxRuns implements RecentRuns {
   }
 
   async #load(listedKey: string): Promise<StackedRun> {
-    const summary = await this.#database.find(listedKey).catch(failToRead);
-    if (!summary) throw new OpenError('gone');
-    const { key } = summary;
-    const open = this.#findOpen(key);
+    const found = await this.#database.find(listedKey).catch(failToRead);
+    if (!found) throw new OpenError('gone');
+    const { tab, ...summary } = found;
+    const open = this.#findOpen(summary.key);
     if (open) return open;
-    const run = await this.#database.get(key).catch(failToRead);
+    const run = await this.#database.get(summary.key).catch(failToRead);
     if (!run?.recording) throw new OpenError('damaged');
+    const key = tab ? nextKey(summary.key) : summary.key;
+    if (tab) this.#put({ key, summary, run, replaces: [summary.key] });
     const recent = { ...readEntry(run.recent), key, replaces: [], isSaved: true };
     const opened = await this.#store.workbench.stack.sessions?.openStored({ ...run, recent });
     if (!opened) throw new OpenError('damaged');

@@ -24,6 +24,8 @@ export interface Summary extends RunFacts {
   key: string;
   /** When the run was last changed or opened. */
   at: number;
+  /** Only 0.1.10 wrote this: the tab that stores all further work of the run under the same key. */
+  tab?: string;
 }
 
 export function factsOf(cluster: Cluster): Omit<RunFacts, 'hasDraft'> {

@@ -437,6 +437,45 @@ test('a row of an open list opens its run after another tab has continued it', a
   await expect.poll(hash).toBe(newest);
 });
 
+test.for(['steps', 'acts'])('a tab of 0.1.10 keeps its later work when another opens its run and %s', async (then) => {
+  await start();
+  // Like 0.1.10, this stores the newest record under a fixed key, and names its tab.
+  const storeAsOldTab = () =>
+    editRecords((summaries, runs, all: { key: string; at: number }[]) => {
+      for (const newest of all.sort((a, b) => b.at - a.at).slice(0, 1)) {
+        const reading = runs.get(newest.key);
+        reading.onsuccess = () => {
+          for (const store of [summaries, runs]) store.delete(newest.key);
+          summaries.put({ ...newest, key: 'fixed', tab: 'old' });
+          runs.put(reading.result, 'fixed');
+        };
+      }
+    });
+  await act();
+  await listed();
+  await storeAsOldTab();
+  const old = { page, element };
+  await openTab();
+  await pick(/1 action/);
+  await expect(listed()).resolves.toEqual(['3 servers · 1 action']);
+  const updated = { page, element };
+
+  ({ page, element } = old);
+  await page.bringToFront();
+  await act('second');
+  const latest = await act('third');
+  await listed();
+  await storeAsOldTab();
+
+  ({ page, element } = updated);
+  await page.bringToFront();
+  await (then === 'steps' ? advance(50) : act('other'));
+  await expect(listed()).resolves.toContain('3 servers · 3 actions');
+  await openTab();
+  await pick(/3 actions/);
+  await expect.poll(hash).toBe(latest);
+});
+
 test('after Clear list in another tab, only a new action lists a run again', async () => {
   await start();
   await act();
