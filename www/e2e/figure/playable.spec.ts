@@ -77,7 +77,6 @@ test.for(['live', 'recorded'])('Reset, goTo, playTo and a link discard the moves
     [() => page.getByText('later').click(), 'S1 is alone.'],
   ];
   for (const [discard, expected] of ways) {
-    await expect.poll(() => button('reset').isDisabled()).toBe(true);
     await button('write').click();
     await expect.poll(() => button('reset').isDisabled()).toBe(false);
     await expect.poll(caption).toMatch(/^Write x = 2: /);
@@ -86,6 +85,23 @@ test.for(['live', 'recorded'])('Reset, goTo, playTo and a link discard the moves
     await expect.poll(caption).toBe(expected);
   }
   expect(problems).toEqual([]);
+});
+
+test.for(['live', 'recorded'])('without a move, Reset returns a %s figure to its opening', async (kind) => {
+  const style = 'style="--raft-line-strong: rgb(7, 8, 9)"';
+  const { figure, button, caption } = await open(
+    `${kind === 'live' ? LIVE : await recorded()} allow rest="1" ${style}`,
+  );
+  const reset = button('reset');
+  await expect.poll(() => reset.isDisabled()).toBe(true);
+  await expect.poll(() => reset.evaluate((it) => getComputedStyle(it).borderTopColor)).toBe('rgb(7, 8, 9)');
+  await figure.evaluate((it: Figure) => it.goTo(2));
+  await expect.poll(caption).toBe('S1 is alone.');
+  await figure.evaluate((it) => it.addEventListener('momentchange', () => it.setAttribute('data-changed', 'yes')));
+  await reset.click();
+  await expect.poll(caption).toBe('S1 leads.');
+  await expect.poll(() => figure.getAttribute('data-changed')).toBe('yes');
+  await expect.poll(() => reset.isDisabled()).toBe(true);
 });
 
 test('the moves outlast other views and another language, and the figure has no buttons in print', async () => {

@@ -70,9 +70,12 @@ export class ReaderMoves {
     return this.#current?.narration;
   }
 
-  /** Whether there are moves to discard, or the message that the engine did not load. */
+  /** False only while the figure is as it opened. */
   get canReset(): boolean {
-    return this.queue.value.length > 0 || this.hasFailed.value || this.count > 0;
+    const { run, storyPlayer } = this.#store;
+    const now = run?.frame().header;
+    const hasLeft = storyPlayer?.hasBegun || now?.step !== this.#opening?.step || now?.timeMs !== this.#opening?.timeMs;
+    return hasLeft || this.queue.value.length > 0 || this.hasFailed.value || this.count > 0;
   }
 
   get #current(): MovePlayback | undefined {
