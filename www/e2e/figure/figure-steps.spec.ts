@@ -236,6 +236,32 @@ test('Play, Back and Next follow the published colours', async () => {
   await expect.poll(() => styleOf(button('Previous caption'), 'border-top-color')).toBe('rgb(7, 8, 9)');
 });
 
+test.for(['playground', 'caption', 'toolbar'])('a page can raise the part %s above its header', async (part) => {
+  const { page } = await open('start="2"');
+  const cover = 'position: fixed; inset: 0; margin: 0; width: auto; height: auto; max-width: none; max-height: none';
+  await page.addStyleTag({ content: `h1 { ${cover}; z-index: 9 } ::part(${part}) { ${cover}; z-index: 10 }` });
+  await expect.poll(() => page.evaluate(() => document.elementFromPoint(20, 20)?.localName)).toBe('raft-playground');
+});
+
+test.for([380, 700, 1250])('at %i px, no layer of a figure or a Sandbox lies above a header', async (width) => {
+  const { page, figure } = await open('start="2" allow', STORY, { width, viewport: { width: 1366, height: 900 } });
+  await page.addStyleTag({ content: 'h1 { position: fixed; inset: 0; z-index: 1; margin: 0 }' });
+  const above = () =>
+    figure.evaluate(({ shadowRoot }) =>
+      [...(shadowRoot?.querySelectorAll('*') ?? [])].flatMap((node) => {
+        const { x, y, width, height } = node.getBoundingClientRect();
+        const topmost = document.elementFromPoint(x + width / 2, y + height / 2);
+        return topmost?.localName === 'raft-playground' ? node.getAttribute('class') : [];
+      }),
+    );
+  await expect.poll(above).toEqual([]);
+  await figure.evaluate((node) => {
+    node.outerHTML = '<raft-playground scenario="figure-8"></raft-playground>';
+  });
+  await figure.locator('.tool-row').first().waitFor();
+  await expect.poll(above).toEqual([]);
+});
+
 test('the whole figure passes under a header with z-index: 1', async () => {
   const { page, figure } = await open('start="2" show="sequence"');
   const name = figure.getByText('S2', { exact: true }).first();
