@@ -123,6 +123,8 @@ export interface RaftConsole {
   run(ms: number): RaftEvent[];
   /** Prints and returns the chain of causes of an event, which ends with the event. Without one, it explains the current step. */
   why(event?: EventRef): RaftEvent[];
+  // biome-ignore lint/suspicious/noExplicitAny: released programs use this parameter's type both with and without `undefined`.
+  why(event?: any): RaftEvent[];
   /** The line of raft-core that decided an event. `null` for an event of the simulator, such as a crash. */
   source(event: EventRef): SourceLine | null;
   /** What differs between two recorded steps. `stepB` is the current step unless it is given. */

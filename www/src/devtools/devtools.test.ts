@@ -172,3 +172,13 @@ test('help has an example of every member', async () => {
   raft.help();
   for (const name of Object.keys(raft)) expect(info.mock.lastCall?.[0]).toContain(`raft.${name}(`);
 });
+
+test('programs that use the type of why compile as they did with 0.1.10 and 0.1.11', async () => {
+  const { raft } = await elected();
+  const why: typeof raft.why = (event) => (raft.source(event) ? raft.why(event) : []);
+  const source = (event: Parameters<typeof raft.why>[0]) => raft.source(event);
+  const won = raft.last('becomeLeader');
+  expect(why(won)).toEqual(raft.why(won));
+  expect(source(won)).not.toBeNull();
+  expect(raft.why()).not.toEqual([]);
+});
