@@ -541,3 +541,9 @@ describe('a figure downloaded from the Embed page', () => {
     expect([plan.baked.length, html.includes(file)]).toEqual([1, true]);
   });
 });
+
+test("an author's own element is baked inside a div with the class raft-file", async () => {
+  const element = '<raft-playground show="ring" source="servers 3&#10;elect S1"></raft-playground>';
+  const { plan } = await bake(`${HEAD}<div class="raft-file">${element}</div>`);
+  expect(plan.baked).toHaveLength(1);
+});

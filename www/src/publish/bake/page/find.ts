@@ -60,7 +60,7 @@ export function findFigures(document: Document): Found[] {
   const blocks = codeBlocks(document).filter(isMarked);
   return all(document, `${TAG},${PRE}`).flatMap((node) => {
     // A downloaded figure that is pasted into a page has its own script.
-    if (node.name === TAG) return closest(node.parent, `${TAG},.raft-file`) ? [] : elementOf(node);
+    if (node.name === TAG) return closest(node.parent, `${TAG},.raft-file[data-checksum]`) ? [] : elementOf(node);
     return blocks.includes(node) ? blockOf(node) : [];
   });
 }
