@@ -324,9 +324,13 @@ test('a missing end tag gets a warning, and a poster or a fallback gets none', a
     followed: '>\n<h2>Title</h2>\n<p>One.</p>\n</raft-playground>\n',
   };
   const body = Object.entries(endings).map(
-    ([id, ending]) => `<div>\n<raft-playground id="${id}" hidden show="ring" ${ending}</div>`,
+    ([id, ending]) => `<div><p>Before.</p>\n<raft-playground id="${id}" hidden show="ring" ${ending}</div>`,
   );
-  const { page } = await post(body.join(''));
+  const wrapped = ['figure', 'div'].map(
+    (tag) =>
+      `<${tag}>\n<raft-playground id="${tag}" hidden show="ring">\n<p>Fallback.</p>\n</raft-playground></${tag}>`,
+  );
+  const { page } = await post([...wrapped, ...body].join(''));
   const warned: unknown[] = [];
   page.on('console', (message) => {
     if (message.type() === 'warning' && message.text().includes('</raft-playground>'))

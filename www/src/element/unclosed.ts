@@ -17,13 +17,15 @@ const indentOf = (node: Node | null | undefined) => node?.nodeValue?.match(/\n[ 
 
 /**
  * HTML ignores the slash of `<raft-playground />`, and leaves no trace of it. Such an element is the last node of its parent,
- * and has children that no poster has, or a paragraph that is indented like the element itself.
+ * and has children that no poster has, or a paragraph that is indented like the element itself. Inside a wrapper, that
+ * paragraph is more likely a fallback.
  */
 export function warnOfMissingEndTag(element: Element): void {
   if (element.nextSibling) return;
   const indent = indentOf(element.querySelector(':scope > p')?.previousSibling);
+  const isWrapped = element.matches('figure > *, :not(body, main, article) > :first-child');
   if (
-    indent === (indentOf(element.previousSibling) ?? '\n') ||
+    (!isWrapped && indent === (indentOf(element.previousSibling) ?? '\n')) ||
     element.querySelector('h1, h2, p ~ p ~ p, raft-playground')
   )
     console.warn('The end tag </raft-playground> seems to be missing. "/>" does not close an element.', element);
