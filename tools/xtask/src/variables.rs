@@ -95,6 +95,10 @@ impl Variables {
     /// The index of the type of a variable, a member or a pointer.
     fn type_of(&mut self, tree: &Tree<'_>, owner: UnitOffset) -> Result<usize> {
         let id = tree.reference(owner, dw::DW_AT_type).context("an entry of DWARF has no type")?;
+        // Rust 1.98 describes `[T]` as an array without a length, and earlier versions as `T`.
+        if tree.nodes[&id].tag == dw::DW_TAG_array_type && tree.length(id).is_none() {
+            return self.type_of(tree, id);
+        }
         let key = tree.path(id);
         if let Some(&index) = self.type_indices.get(&key) {
             return Ok(index);

@@ -123,6 +123,23 @@ test('`self` agrees with `raft.node()` at each line of a handler', { tags }, asy
   }
 });
 
+test('a command on the heap, the entries of a message and a log have their values', async () => {
+  using cluster = await Cluster.create({ servers: 3, network: { manual: true } });
+  cluster.tickServer(1, 300);
+  cluster.deliverAll();
+  cluster.crash(3);
+  const commands = ['x=1', `y=${'long'.repeat(10)}`, 'z=3'];
+  for (const command of commands) cluster.propose(1, command);
+  cluster.deliverAll();
+  cluster.restart(3);
+  cluster.tickServer(1, 100);
+  cluster.deliverAll();
+  const { lines } = await traceLines(cluster, last(cluster, 'entriesAppended').id);
+  const entries = commands.map((command) => ({ term: 1, kind: { 0: `“${command}”` } }));
+  expect(lines[0]?.values.message).toMatchObject({ rpc: { entries } });
+  expect(lines.at(-1)?.values.self).toMatchObject({ id: 3, log: { entries: [{ index: 1 }, ...entries] } });
+});
+
 test('a long log, a long command and a long step are cut, and say so', { tags }, async () => {
   using cluster = await Cluster.create({ servers: 3, seed: 4 });
   cluster.runUntil({ type: 'committed', index: 1 });
