@@ -255,10 +255,10 @@ impl<F: FnMut()> Drop for OnDrop<F> {
 /// The example, which Cargo builds along with the tests.
 fn example() -> Command {
     let test = std::env::current_exe().expect("a running program has a path");
-    let target = test.ancestors().nth(2).expect("tests are built in a directory of the target directory");
-    let example = target.join("examples").join(format!("kv_cluster{}", std::env::consts::EXE_SUFFIX));
-    assert!(example.exists(), "there is no {}: run `cargo build -p raft-core --example kv_cluster`", example.display());
-    Command::new(example)
+    let name = format!("examples/kv_cluster{}", std::env::consts::EXE_SUFFIX);
+    // How deep a test lies in the target directory depends on the version of Cargo.
+    let example = test.ancestors().map(|folder| folder.join(&name)).find(|path| path.is_file());
+    Command::new(example.expect("the example is built: run `cargo build -p raft-core --example kv_cluster`"))
 }
 
 fn run_client(args: &[&str]) -> Output {

@@ -70,7 +70,7 @@ const FAILED_TEST = /^ *(FAIL|TIMEOUT|SIG[A-Z]+) \[|^test .* FAILED$/;
 
 /**
  * Slow tests are marked `#[ignore = "full tier"]`. Those of the nightly tier are left to `sweeps`. The tests inside
- * raft-sim/src are in the full tier too, because they compile that crate a second time.
+ * raft-sim/src compile that crate a second time, so the quick tier has `simUnitTests` for them.
  *
  * @param {boolean} full
  * @param {string} [crate] In the quick tier: only the tests of this crate.
@@ -94,9 +94,16 @@ export async function tests(full, crate) {
   return hasCore ? integration + (await test('-p', 'raft-core', '--lib')) : integration;
 }
 
-/** The tests inside raft-sim/src, which the quick tier leaves out. The same packages are named, so that features match. */
-export const simUnitTests = () =>
-  run('cargo', ['test', '--no-fail-fast', ...LIBRARIES, '--lib'], { ...REVIEWED, echo: FAILED_TEST });
+/**
+ * The tests inside raft-sim/src. The packages are those of `tests`, so that features match.
+ *
+ * @param {string} [crate]
+ */
+export const simUnitTests = (crate) =>
+  run('cargo', ['test', '--no-fail-fast', ...(crate ? ['-p', crate] : LIBRARIES), '--lib'], {
+    ...REVIEWED,
+    echo: FAILED_TEST,
+  });
 
 /**
  * The program `raft-sim` with the features that the tests give it: after them there is nothing left to build.
@@ -173,17 +180,22 @@ export async function lintBenchmarkPeer() {
 export async function noStd() {
   const options = ['--all-features', '--profile', 'xtask', '--message-format=json', '-q'];
   const messages = await run('cargo', ['build', '-p', 'raft-core', ...options]);
-  const library = messages
+  const artifacts = messages
     .split('\n')
     .filter((line) => line.startsWith('{'))
     .map((line) => JSON.parse(line))
-    .filter((message) => message.reason === 'compiler-artifact' && message.target.name === 'raft_core')
+    .filter((message) => message.reason === 'compiler-artifact');
+  // The layout of `target` depends on the version of Cargo.
+  const folders = new Set(artifacts.flatMap((message) => message.filenames).map(dirname));
+  const library = artifacts
+    .filter((message) => message.target.name === 'raft_core')
     .flatMap((message) => message.filenames)
     .find((name) => name.endsWith('.rlib'));
   mkdirSync(join(target, 'no-std'), { recursive: true });
   await run('rustc', [
     ...['--edition=2024', '--crate-type=staticlib', '-C', 'panic=abort'],
-    ...['--extern', `raft_core=${library}`, '-L', `dependency=${join(dirname(library), 'deps')}`],
+    ...['--extern', `raft_core=${library}`],
+    ...[...folders].flatMap((folder) => ['-L', `dependency=${folder}`]),
     ...['-o', join(target, 'no-std/proof.a'), at('tools/scripts/checks/no-std-proof.rs')],
   ]);
 }

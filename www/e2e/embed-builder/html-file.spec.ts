@@ -1,14 +1,13 @@
 // A figure as one HTML file: downloaded from the Embed page, played without a network, and reopened.
 
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'acorn';
 import { full } from 'acorn-walk';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
-import { dist } from '../../../tools/scripts/build/paths.mjs';
+import { dist, target } from '../../../tools/scripts/build/paths.mjs';
 import { linkChunks } from '../../app/embed-builder/html-file/chunks.js';
 import type { PartList } from '../../src/publish/bake/package-files.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
@@ -36,7 +35,8 @@ const builder = async (options: Record<string, string>, visit?: VisitOptions) =>
 const schemeOf = (figure: Locator) => figure.evaluate((node) => getComputedStyle(node).colorScheme);
 
 async function onDisk(html: string): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-file-'));
+  // A snap cannot read the system's temporary folder.
+  const folder = await mkdtemp(join(target, 'raft-file-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   await writeFile(join(folder, 'figure.html'), html);
   return join(folder, 'figure.html');
