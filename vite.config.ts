@@ -1,9 +1,9 @@
-import { readdirSync } from 'node:fs';
 import { defineConfig } from 'vite';
 import { corePlaces } from './tools/scripts/build/core-places.mjs';
 import { lessonChunks, withoutEmptyMaps } from './tools/scripts/build/data-chunks.mjs';
 import { debugModule } from './tools/scripts/build/debug-module.mjs';
 import { flatImports } from './tools/scripts/build/flat-imports.mjs';
+import { listFolder } from './tools/scripts/build/folders.mjs';
 import { leanSchema } from './tools/scripts/build/lean-schema.mjs';
 import { ownCopy } from './tools/scripts/build/own-copy.mjs';
 import { ALL_PARTS, bakedFiles } from './tools/scripts/build/package/baked-files.mjs';
@@ -120,7 +120,9 @@ const IGNORED_BY_DEBUGGER = either(
   anyModule(
     'devtools/async-stack',
     'devtools/debug-engine/rust-value',
-    ...readdirSync(at('www/src/devtools/reader')).map((file) => `devtools/reader/${file.replace(/\.ts$/, '')}`),
+    ...listFolder(at('www/src/devtools/reader'))
+      .filter((file) => file.endsWith('.ts'))
+      .map((file) => `devtools/reader/${file.replace(/\.ts$/, '')}`),
   ),
 );
 

@@ -84,7 +84,7 @@ ${commandsFor(platform, readFileSync(join(folder, 'README.md'), 'utf8'))}`;
  */
 function copyTemplate(from, to) {
   mkdirSync(to, { recursive: true });
-  for (const name of readdirSync(from)) {
+  for (const name of readdirSync(from).filter((name) => !HIDDEN.test(name))) {
     const source = join(from, name);
     // npm leaves a file called .gitignore out of the package.
     const target = join(to, name === 'gitignore' ? '.gitignore' : name);

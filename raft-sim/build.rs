@@ -18,6 +18,10 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let mut names = Vec::new();
     for entry in fs::read_dir(root.join(folder))? {
         let file = entry?.file_name().to_string_lossy().into_owned();
+        // Editors and macOS leave hidden files such as `._figure-8.json`.
+        if file.starts_with('.') {
+            continue;
+        }
         names.extend(file.strip_suffix(".json").filter(|name| *name != "expected-hashes").map(str::to_owned));
     }
     names.sort();

@@ -46,7 +46,7 @@ export function hookOverlay({ labrpc, service }) {
     throw new GoTestError(`${file} was changed: its Network.Connect was not found. ${ADVICE}`);
   text = text.replace(CLEANUP, '$& hookCleanup();');
   const overlay = new Map([[file, service ? text.replace(CONNECT, '$& hookConnect($1, $2);') : text]]);
-  for (const name of readdirSync(HOOK))
+  for (const name of readdirSync(HOOK).filter((name) => /^\w+\.go$/.test(name)))
     overlay.set(join(labrpc, `hook_${name}`), readFileSync(join(HOOK, name), 'utf8'));
   return overlay;
 }

@@ -15,7 +15,7 @@ const RUNTIME = fileURLToPath(new URL('./runtime', import.meta.url));
 export function runtimeOverlay(go) {
   /** @type {Overlay} */
   const overlay = new Map();
-  for (const name of readdirSync(RUNTIME).filter((name) => name.endsWith('.go')))
+  for (const name of readdirSync(RUNTIME).filter((name) => /^\w+\.go$/.test(name)))
     overlay.set(join(go.root, 'src/runtime', `sim_${name}`), readFileSync(join(RUNTIME, name), 'utf8'));
   // The standard library's locks are recognised by their path. Go's cache ignores GOROOT, and without this constant it
   // would mix in packages that were compiled for another installation of the same version.

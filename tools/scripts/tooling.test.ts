@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -12,6 +12,7 @@ import { parse } from 'yaml';
 import { SUPPORTED } from '../../bin/go-test/toolchain.mjs';
 import { quickBuildNotice } from '../../bin/quick-build.mjs';
 import { DwarfEngine } from './build/dwarf-engine.mjs';
+import { listFolder } from './build/folders.mjs';
 import { LateDebugEngine, PLACEHOLDER_GLUE } from './build/late-debug-engine.mjs';
 import { bundleTool } from './build/node-tool.mjs';
 import { at, generated } from './build/paths.mjs';
@@ -23,7 +24,7 @@ import { errorsOutside } from './checks/script-types.mjs';
 
 const read = (path: string) => readFileSync(at(path), 'utf8');
 
-test.each(readdirSync(at('.github/workflows')))('%s builds with the chosen Rust, and without write access', (name) => {
+test.each(listFolder(at('.github/workflows')))('%s builds with the chosen Rust, and without write access', (name) => {
   const workflow = parse(read(`.github/workflows/${name}`));
   const jobs: { permissions?: object; steps?: { run?: string; uses?: string }[] }[] = Object.values(workflow.jobs);
   const building = jobs.filter(({ steps }) => steps?.some(({ run = '' }) => /\b(npm|cargo) /.test(run)));
@@ -35,7 +36,7 @@ test.each(readdirSync(at('.github/workflows')))('%s builds with the chosen Rust,
 });
 
 test('CI sets no variable of Cargo or Rust, since a newcomer has none', () => {
-  const workflows = readdirSync(at('.github/workflows')).map((name) => `.github/workflows/${name}`);
+  const workflows = listFolder(at('.github/workflows')).map((name) => `.github/workflows/${name}`);
   for (const file of ['.ci/run', '.github/actions/setup/action.yml', ...workflows])
     expect(read(file), file).not.toMatch(/\b(CARGO_|RUST)[A-Z_]+/);
 });
@@ -99,7 +100,7 @@ test('until the debug engine is built, its request says why it is missing', asyn
       writeFileSync(join(generated, file), file);
   });
   expect(await ask('raft_debug_bg.wasm')).toBe('OK');
-  expect(readdirSync(dist).sort()).toEqual(['raft_debug.js', 'raft_debug_bg.wasm', 'raft_debug_bg.wasm.map']);
+  expect(listFolder(dist).sort()).toEqual(['raft_debug.js', 'raft_debug_bg.wasm', 'raft_debug_bg.wasm.map']);
 });
 
 test('the placeholder of the debug engine loads the real glue when it is called, not when it is imported', () => {

@@ -1,7 +1,8 @@
 // For `npm run dev`: rebuilds the engine when its Rust changes, and tells the open pages (www/app/dev.ts).
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { listFolder } from './folders.mjs';
 import { at, generated } from './paths.mjs';
 import { explanation } from './step.mjs';
 
@@ -13,10 +14,8 @@ const QUIET_MS = 200;
 
 /** The files of a build, and the source that it was built from, by their paths. */
 export function readBuild() {
-  const engine = readdirSync(generated).filter((name) => /(\.wasm|\.map|glue\.js)$/.test(name));
-  const core = readdirSync(at('raft-core/src'), { recursive: true, encoding: 'utf8' }).filter((it) =>
-    it.endsWith('.rs'),
-  );
+  const engine = listFolder(generated).filter((name) => /(\.wasm|\.map|glue\.js)$/.test(name));
+  const core = listFolder(at('raft-core/src'), { recursive: true }).filter((it) => it.endsWith('.rs'));
   const paths = [...engine.map((name) => join(generated, name)), ...core.map((name) => at('raft-core/src', name))];
   return new Map(paths.map((path) => [path, readFileSync(path)]));
 }

@@ -1,9 +1,10 @@
 // Plays the built-in scenarios on an edited engine. A step that never ends would freeze a page, which could then not even reload.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { listFolder } from './folders.mjs';
 import { at, generated } from './paths.mjs';
 import { CommandFailed } from './run.mjs';
 
@@ -37,7 +38,7 @@ if (workerData?.glue) {
   /** @type {typeof import('../../../www/src/generated/glue.js')} */
   const { createGlue } = await import(workerData.glue);
   const module = await WebAssembly.compile(readFileSync(join(generated, 'raft_wasm_bg.wasm')));
-  for (const file of readdirSync(at('scenarios'))) {
+  for (const file of listFolder(at('scenarios'))) {
     if (!/^(?!expected-hashes).*\.json$/.test(file)) continue;
     const text = readFileSync(at('scenarios', file), 'utf8');
     // Another design than Raft does not run on the core.

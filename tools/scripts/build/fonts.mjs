@@ -1,7 +1,8 @@
 // The fonts of the site: of each, the weights and the characters that its pages use, to www/src/generated/fonts.
 
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { listFolder } from './folders.mjs';
 import { withoutReservedName } from './font-names.mjs';
 import { at, generated } from './paths.mjs';
 import { fingerprint, isCurrent, rebuild } from './stamp.mjs';
@@ -35,7 +36,7 @@ const WRITTEN = /\.(ts|mjs|html|css|json|yaml|svg)$/;
 function charactersOfPages() {
   const characters = new Set(Array.from({ length: 0x7f - 0x20 }, (_, at) => String.fromCharCode(0x20 + at)));
   for (const place of WORDS) {
-    for (const name of readdirSync(at(place), { recursive: true })) {
+    for (const name of listFolder(at(place), { recursive: true })) {
       if (WRITTEN.test(name)) for (const character of readFileSync(at(place, name), 'utf8')) characters.add(character);
     }
   }

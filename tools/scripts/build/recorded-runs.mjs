@@ -1,10 +1,11 @@
 // Records the built-in scenarios for the attribute `recorded`, as modules in www/src/generated/recorded/.
 
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, relative, sep } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { listFolder } from './folders.mjs';
 import { bundleTool } from './node-tool.mjs';
 import { at, generated, root } from './paths.mjs';
 import { CommandFailed } from './run.mjs';
@@ -41,11 +42,11 @@ export const recordedModules = {
 
 export const recordBuiltIns = () =>
   step('recorded runs', async (note) => {
-    const names = readdirSync(at('scenarios')).flatMap(
+    const names = listFolder(at('scenarios')).flatMap(
       (file) => /^(?!expected-hashes)(.*)\.json$/.exec(file)?.[1] ?? [],
     );
     mkdirSync(FOLDER, { recursive: true });
-    for (const file of readdirSync(FOLDER))
+    for (const file of listFolder(FOLDER))
       if (!names.includes(file.replace(/\.js$/, ''))) rmSync(join(FOLDER, file), { recursive: true });
     const bundle = await bundleTool(RECORDER);
     const printOf = recordingPrints(bundle.modules);

@@ -1,8 +1,9 @@
 // Writes sw.js, its packs and build-id.txt for a finished site. It lists every file, so it is the last step of a build.
 
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import { listFolder } from './folders.mjs';
 import { PACKS_FOLDER, writePacks } from './offline-packs.mjs';
 import { at, dist } from './paths.mjs';
 
@@ -30,7 +31,7 @@ const sha256 = (content) => createHash('sha256').update(content).digest();
  * @returns {{ url: string, revision: string, integrity?: string }[]}
  */
 export function precacheEntries(folder) {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  return listFolder(folder, { recursive: true })
     .map((name) => name.replaceAll(sep, '/'))
     .filter((url) => !NOT_PRECACHED.some((pattern) => pattern.test(url)) && statSync(join(folder, url)).isFile())
     .sort()

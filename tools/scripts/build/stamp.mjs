@@ -1,8 +1,9 @@
 // Stamps remember from which inputs something was built, so that nothing is built twice.
 
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { listFolder } from './folders.mjs';
 import { at, root, target } from './paths.mjs';
 
 const UNTRACKED = new Set(['node_modules', 'target', 'dist', 'generated', '.git']);
@@ -11,10 +12,9 @@ const UNTRACKED = new Set(['node_modules', 'target', 'dist', 'generated', '.git'
 function filesUnder(path) {
   if (!existsSync(path)) throw new Error(`the build names ${relative(root, path)} as an input, which does not exist`);
   if (!statSync(path).isDirectory()) return [path];
-  return readdirSync(path, { withFileTypes: true })
-    .filter((entry) => !UNTRACKED.has(entry.name))
-    .sort((a, b) => (a.name < b.name ? -1 : 1))
-    .flatMap((entry) => filesUnder(join(path, entry.name)));
+  return listFolder(path)
+    .filter((name) => !UNTRACKED.has(name))
+    .flatMap((name) => filesUnder(join(path, name)));
 }
 
 /** A hash over names and contents of everything under `paths` (relative to the root), and over `facts`. */

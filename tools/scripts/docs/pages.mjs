@@ -1,7 +1,8 @@
 // The pages of the manual. The lists in docs/README.md give their order, groups, short titles and descriptions.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
+import { listFolder } from '../build/folders.mjs';
 import { at } from '../build/paths.mjs';
 
 /**
@@ -45,7 +46,7 @@ export function manualPages() {
     const [, title, path, about] = /^- \[(.+?)\]\(([^:)]+\.md)\): (.*)/.exec(line) ?? [];
     if (path) add(posix.join('docs', path), group, title, `${title}: ${about}`);
   }
-  for (const name of readdirSync(at('docs')).sort()) {
+  for (const name of listFolder(at('docs'))) {
     const source = `docs/${name}`;
     if (!name.endsWith('.md') || pages.some((page) => page.source === source)) continue;
     const title = /^# (.*)/m.exec(readFileSync(at(source), 'utf8'))?.[1] ?? name;

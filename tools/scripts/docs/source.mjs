@@ -1,6 +1,7 @@
 // The links, anchors and code blocks of a Markdown file, for the tests of the docs.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { listFolder } from '../build/folders.mjs';
 import { at } from '../build/paths.mjs';
 import { createMarkdown } from './markdown.mjs';
 
@@ -17,7 +18,7 @@ const markdown = createMarkdown([]);
 /** The files whose examples are tested. */
 export const EXAMPLE_FILES = [
   'README.md',
-  ...readdirSync(at('docs'))
+  ...listFolder(at('docs'))
     .filter((name) => name.endsWith('.md'))
     .map((name) => `docs/${name}`),
 ];

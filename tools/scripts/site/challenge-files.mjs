@@ -1,6 +1,7 @@
 // Reads the YAML files of content/challenges/.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { listFolder } from '../build/folders.mjs';
 import { at } from '../build/paths.mjs';
 import { parseYaml } from './lesson-files.mjs';
 
@@ -25,7 +26,7 @@ export const readPuzzle = (id) => read(`${id}.yaml`);
 
 /** @returns {Puzzle[]} By level, and within a level by the length of the solution. */
 export function readPuzzles() {
-  return (existsSync(at('content/challenges')) ? readdirSync(at('content/challenges')) : [])
+  return (existsSync(at('content/challenges')) ? listFolder(at('content/challenges')) : [])
     .filter((name) => name.endsWith('.yaml'))
     .sort()
     .map(read)

@@ -1,12 +1,13 @@
 // `import titles from 'scenario-titles:en'`: the titles of the built-in scenarios in one language, by name.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { listFolder } from '../build/folders.mjs';
 import { at } from '../build/paths.mjs';
 
 const MODULE = /^\0?scenario-titles:(\w+)$/;
 
 function titlesIn(language) {
-  const names = readdirSync(at('scenarios')).filter((name) => /^(?!expected-hashes).*\.json$/.test(name));
+  const names = listFolder(at('scenarios')).filter((name) => /^(?!expected-hashes).*\.json$/.test(name));
   const title = (name) => JSON.parse(readFileSync(at('scenarios', name), 'utf8')).title;
   return Object.fromEntries(names.sort().map((name) => [name.replace('.json', ''), title(name)[language]]));
 }

@@ -1,7 +1,8 @@
 // `raft.source` against the debug engine of the built site: the line that it names is one that runs.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 import type * as Devtools from '../../src/devtools.js';
 import type * as Engine from '../../src/engine.js';
 import { CORE_EVENTS } from '../../src/model/algorithm/handling.js';
@@ -93,7 +94,7 @@ test('a breakpoint at raft.source(event) is hit for every kind of event of the c
   await page.evaluate(`(async () => {
     globalThis.modules = { ...(await import(${engine})), ...(await import(${devtools})) };
   })()`);
-  const files = readdirSync(FOLDER)
+  const files = listFolder(FOLDER)
     .filter((name) => /^(?!expected-hashes).*\.json$/.test(name))
     .map((name) => readFileSync(new URL(name, FOLDER), 'utf8'))
     .filter((text) => !JSON.parse(text).cluster.design);

@@ -1,9 +1,10 @@
 // The built-in experiments, from a fresh page to their end.
 
 import { execFile } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
+import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 import { raftSim, root } from '../../../tools/scripts/build/paths.mjs';
 import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
 import { plainText } from '../../src/model/lessons/lesson.js';
@@ -85,7 +86,7 @@ test('split brain: two leaders in different terms, one of which can commit; all 
 
 test('every experiment and variant, with and without its rule, is the same run in the browser as natively', async () => {
   const folder = new URL('../../../scenarios/', import.meta.url);
-  const names = readdirSync(folder).filter((name) => name.endsWith('.json') && name !== 'expected-hashes.json');
+  const names = listFolder(folder).filter((name) => name.endsWith('.json') && name !== 'expected-hashes.json');
   const scenarios = names.map((name) => readFileSync(new URL(name, folder), 'utf8')).filter(isOfRaft);
   const hashes: Record<string, unknown> = JSON.parse(readFileSync(new URL('expected-hashes.json', folder), 'utf8'));
   const others = names.filter((name) => !isOfRaft(readFileSync(new URL(name, folder), 'utf8')));

@@ -1,15 +1,16 @@
 // Every built-in experiment in the compiled engine, and their files against the published schema.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, test } from 'vitest';
+import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 import { Cluster, type Scenario } from '../engine.js';
 import { Workshop } from '../workshop.js';
 
 const ROOT = new URL('../../../', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, ROOT), 'utf8');
 
-const FILES = readdirSync(new URL('scenarios', ROOT)).filter(
+const FILES = listFolder(new URL('scenarios', ROOT)).filter(
   (name) => name.endsWith('.json') && name !== 'expected-hashes.json',
 );
 const EXPECTED: Record<string, { steps: number; events: number; traceHash: string; stateHash: string }> = JSON.parse(

@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 import { Cluster } from '../engine.js';
 import type { Happening } from '../model/index.js';
 import { en } from './en/index.js';
@@ -15,7 +16,7 @@ const write = (key: string, value: string) =>
 
 test('no event of a scenario mentions an id, in either language', async () => {
   const languages = [en, zh].map((t) => withNames(t, () => ({ names: NAMES })));
-  const files = readdirSync(SCENARIOS).filter((name) =>
+  const files = listFolder(SCENARIOS).filter((name) =>
     /^(figure-8|stale-read|joint|snapshot|transfer).*\.json/.test(name),
   );
   expect(files.length).toBeGreaterThan(2);

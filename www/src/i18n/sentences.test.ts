@@ -1,8 +1,9 @@
 // Sentences are built from data in both languages. The English is that of the command line, and the Chinese has the same
 // numbers. The type checker sees to it that no Chinese sentence is missing.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 import { ENGLISH } from '../engine/catalog/english.js';
 import { englishAction, englishEvent, englishFact, englishRefusal } from '../engine/wording/events.js';
 import { type Action, Cluster, type EventView, type Fact, type Refusal, type ServerView } from '../engine.js';
@@ -16,7 +17,7 @@ import { chineseRefusal } from './zh/refusals.js';
 const ROOT = new URL('../../../', import.meta.url);
 /** Designs that are not Raft have an engine of their own. */
 const OTHER_DESIGNS = new Set(['write-all', 'async-primary', 'read-write-quorums'].map((name) => `${name}.json`));
-const FILES = readdirSync(new URL('scenarios/', ROOT)).filter(
+const FILES = listFolder(new URL('scenarios/', ROOT)).filter(
   (name) => name !== 'expected-hashes.json' && !OTHER_DESIGNS.has(name),
 );
 const CHINESE = /\p{Script=Han}/u;

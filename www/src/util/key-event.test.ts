@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
+import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 import { stepIntoKey, stepOutKey } from './debugger-keys.js';
 import { hasModifier } from './key-event.js';
 
@@ -36,7 +37,7 @@ test.each([
 test('every file that listens to keys checks for a composition', () => {
   const at = (path: string) => new URL(`../../${path}`, import.meta.url);
   const files = ['src', 'app', 'docs']
-    .flatMap((folder) => readdirSync(at(folder), { recursive: true, encoding: 'utf8' }).map((it) => `${folder}/${it}`))
+    .flatMap((folder) => listFolder(at(folder), { recursive: true }).map((it) => `${folder}/${it}`))
     .filter((file) => /(?<!\.test)\.ts$/.test(file));
   const unchecked = files.filter((file) => {
     const text = readFileSync(at(file), 'utf8');

@@ -1,8 +1,9 @@
 // The folders of www/src import each other in one direction. www/README.md is the map.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { posix, sep } from 'node:path';
 import { expect, test } from 'vitest';
+import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 import { at } from '../../../tools/scripts/build/paths.mjs';
 
 /** Each folder may import those before it. The build writes `generated`. */
@@ -43,7 +44,7 @@ const rankOf = (path: string) =>
   LAYERS.indexOf((path.includes('/') ? null : ENTRY_POINTS[partOf(path)]) ?? partOf(path));
 
 const modulesIn = (folder: string) =>
-  readdirSync(at(folder), { recursive: true, encoding: 'utf8' })
+  listFolder(at(folder), { recursive: true })
     .map((file) => file.replaceAll(sep, '/'))
     .filter((file) => file.endsWith('.ts') && !/\.test\.ts$|^generated\//.test(file));
 

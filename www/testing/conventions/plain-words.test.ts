@@ -1,8 +1,9 @@
 // Text that users read, and the titles of tests, have the field's own terms.
 // This test rejects the invented ones and names the replacement.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 
 const root = new URL('../../../', import.meta.url);
 
@@ -63,7 +64,7 @@ const sentences: Filter = (line) =>
 
 /** The files of a folder whose names end in `suffix`, without tests. */
 function files(folder: string, suffix: string, recursive = true): string[] {
-  const names = readdirSync(new URL(folder, root), { recursive, encoding: 'utf8' });
+  const names = listFolder(new URL(folder, root), { recursive });
   return names.filter((name) => name.endsWith(suffix) && !name.endsWith('.test.ts')).map((name) => folder + name);
 }
 
@@ -145,7 +146,7 @@ const titlesIn = (source: string): string[] => [...source.matchAll(TITLE)].map((
 test.each(['www/src/', 'www/app/', 'www/e2e/', 'www/consumers/', 'www/testing/', 'tools/scripts/'])(
   'test titles in %s: no invented words',
   (folder) => {
-    const paths = readdirSync(new URL(folder, root), { recursive: true, encoding: 'utf8' })
+    const paths = listFolder(new URL(folder, root), { recursive: true })
       .filter((name) => /\.(test|spec)\.ts$/.test(name))
       .map((name) => folder + name);
     expect(paths).not.toEqual([]);

@@ -1,9 +1,10 @@
 // A browser checks `:has()` again whenever something changes below its element. Chromium then restyles every descendant
 // that any rule with `:has()` could reach, so one such rule on a large subtree slows down each frame.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
+import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 import { at } from '../../../tools/scripts/build/paths.mjs';
 
 /** What may carry `:has()` in each style sheet. For anything that holds a view, set a class where it is drawn. */
@@ -43,7 +44,7 @@ test('finds the elements that carry :has()', () => {
 });
 
 test("the element's styles use :has() only on the listed parts", () => {
-  const files = readdirSync(at('www/src'), { recursive: true, encoding: 'utf8' });
+  const files = listFolder(at('www/src'), { recursive: true });
   // A baked poster never changes.
   const sheets = files.filter(
     (file) => file.endsWith('.css') && !at('www/src', file).startsWith(at('www/src/publish/poster')),
@@ -61,7 +62,7 @@ test("the element's styles use :has() only on the listed parts", () => {
 // or every `g` or `path` in it.
 test('no style sheet selects any element, group or path as the sibling of a tag', () => {
   const sheets = ['src', 'app', 'docs'].flatMap((folder) =>
-    readdirSync(at('www', folder), { recursive: true, encoding: 'utf8' })
+    listFolder(at('www', folder), { recursive: true })
       .filter((file) => file.endsWith('.css'))
       .map((file) => `${folder}/${file}`),
   );

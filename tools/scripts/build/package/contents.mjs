@@ -1,8 +1,9 @@
 // Which files of dist/ `raft-playground copy` writes, and `bake` with the engine.
 // The tarball has all of dist/ but the service worker's packs, so that its `index.html` opens copied links.
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { listFolder } from '../folders.mjs';
 import { dist } from '../paths.mjs';
 import { BAKED_FILES } from './baked-files.mjs';
 
@@ -36,8 +37,8 @@ export function writeContents() {
  * @param {string[]} roots
  */
 function withImports(roots) {
-  const assets = readdirSync(join(dist, 'assets')).filter((name) => !name.endsWith('.map'));
-  const stable = readdirSync(dist).filter((name) => /\.(js|css|svg)$/.test(name));
+  const assets = listFolder(join(dist, 'assets')).filter((name) => !name.endsWith('.map'));
+  const stable = listFolder(dist).filter((name) => /\.(js|css|svg)$/.test(name));
   const found = new Set(roots);
   for (const file of found) {
     if (!/\.(js|css|html)$/.test(file)) continue;

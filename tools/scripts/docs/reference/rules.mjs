@@ -1,8 +1,9 @@
 // The reference of rules and checked properties, from the built engine, the English strings and the checker's catalog.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { runnerImport } from 'vite';
+import { listFolder } from '../../build/folders.mjs';
 import { at } from '../../build/paths.mjs';
 import { inline, table } from './table.mjs';
 
@@ -15,7 +16,7 @@ export async function rulesReference() {
     ['i18n/en/index.ts', 'i18n/en/panels/lab.ts', 'model/cluster/rules.ts'].map(load),
   );
   const rules = await engineRules();
-  const scenarios = readdirSync(at('scenarios'))
+  const scenarios = listFolder(at('scenarios'))
     .filter((name) => name.endsWith('.json'))
     .map((name) => JSON.parse(read(`scenarios/${name}`)));
   const ruleTable = (/** @type {boolean} */ safety) =>

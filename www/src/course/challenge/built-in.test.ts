@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { testSample } from '../../../testing/sample.js';
 import { Attempt } from './attempt.js';
 import { builtInProblems, playProblems } from './check.js';
@@ -10,7 +11,7 @@ import { checkedChallenge } from './shape.js';
 
 const root = new URL('../../../../', import.meta.url);
 const namesIn = (folder: string) =>
-  readdirSync(new URL(folder, root)).flatMap((name) => (name.endsWith('.yaml') ? [name.slice(0, -5)] : []));
+  listFolder(new URL(folder, root)).flatMap((name) => (name.endsWith('.yaml') ? [name.slice(0, -5)] : []));
 const textOf = (id: string) =>
   readFileSync(new URL(`content/challenges/${id.replace(/^task-/, 'tasks/')}.yaml`, root), 'utf8');
 

@@ -1,7 +1,8 @@
 // Every lesson, in every variant, with its rule and without it.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { readCurriculum } from '../../../../tools/scripts/site/course.mjs';
 import { withLineNumbers } from '../../../../tools/scripts/site/lesson-anchors.mjs';
 import { readLesson } from '../../../../tools/scripts/site/lesson-files.mjs';
@@ -23,7 +24,7 @@ import { extensionsOf } from './extensions.js';
 const at = (path: string) => new URL(`../../../../${path}`, import.meta.url);
 const scenarioText = (id: string) => readFileSync(at(`scenarios/${id}.json`), 'utf8');
 const namesIn = (folder: string, ending: string) =>
-  readdirSync(at(folder))
+  listFolder(at(folder))
     .filter((name) => name.endsWith(ending) && name !== 'expected-hashes.json')
     .map((name) => name.slice(0, -ending.length))
     .sort();

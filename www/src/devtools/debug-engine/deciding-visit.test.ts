@@ -1,10 +1,11 @@
 // Where V8's debugger is after the pause of "Debug this" and one Step out.
 
 import nodeConsole from 'node:console';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { type Debugger, Session } from 'node:inspector';
 import { SourceMap, type SourceMapping } from 'node:module';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { attach } from '../../devtools.js';
 import { Cluster, type EventView } from '../../engine.js';
 import type { Place } from '../../model/algorithm/anchors.js';
@@ -84,7 +85,7 @@ const stopAt = (place: Place, value: unknown = null): Stop[] => [{ ...sourceOf(p
 const eventsOf = (cluster: Cluster): EventView[] => cluster.events({ limit: 100_000 }).filter(({ step }) => step > 0);
 
 async function* builtInRuns(): AsyncGenerator<[string, Cluster]> {
-  for (const file of readdirSync(SCENARIOS).filter((name) => /^(?!expected-hashes).*\.json$/.test(name))) {
+  for (const file of listFolder(SCENARIOS).filter((name) => /^(?!expected-hashes).*\.json$/.test(name))) {
     const text = readFileSync(new URL(file, SCENARIOS), 'utf8');
     if (JSON.parse(text).cluster.design) continue;
     using whole = await Cluster.fromScenario(text);

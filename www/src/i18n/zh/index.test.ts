@@ -1,7 +1,8 @@
 // Chinese is complete: the interface, the page around it, and every built-in scenario.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { BAR_STRINGS } from '../../../app/bar-strings.mjs';
 import { en as siteEnglish } from '../../../app/en.js';
 import { CHAPTERS, titlesIn } from '../../../app/experiments.js';
@@ -133,7 +134,7 @@ describe('the interface', () => {
 });
 
 describe('the scenarios', () => {
-  const files = readdirSync(new URL('scenarios', ROOT)).filter(
+  const files = listFolder(new URL('scenarios', ROOT)).filter(
     (name) => name.endsWith('.json') && name !== 'expected-hashes.json',
   );
 

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { findAnchor } from '../../../../tools/scripts/build/core-places.mjs';
+import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { testSample } from '../../../testing/sample.js';
 import { attach } from '../../devtools.js';
 import { Cluster, type EventView, type Scenario } from '../../engine.js';
@@ -94,7 +95,7 @@ function checkSteps(name: string, cluster: Cluster, next: () => boolean, most: n
 }
 
 async function checkScenarios(most: number) {
-  for (const file of readdirSync(new URL('scenarios', ROOT))) {
+  for (const file of listFolder(new URL('scenarios', ROOT))) {
     if (!/^(?!expected-hashes).*\.json$/.test(file) || scenario(file.slice(0, -5)).cluster.design) continue;
     using whole = await Cluster.fromScenario(read(`scenarios/${file}`));
     for (const run of whole.runs()) {

@@ -1,8 +1,9 @@
 // The recording of a run answers every question as the engine does, at every step.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
+import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { testSample } from '../../../testing/sample.js';
 import type { Run, RunState } from '../../engine/run.js';
 import { type Action, Cluster } from '../../engine.js';
@@ -12,7 +13,7 @@ import { RecordedRun } from './recorded-run.js';
 
 const SCENARIOS = new URL('../../../../scenarios/', import.meta.url);
 const scenario = (name: string) => readFileSync(new URL(name, SCENARIOS), 'utf8');
-const FILES = readdirSync(SCENARIOS).filter(
+const FILES = listFolder(SCENARIOS).filter(
   (name) => name.endsWith('.json') && name !== 'expected-hashes.json' && !/"design"/.test(scenario(name)),
 );
 /** Between them: violations, snapshots, clients and their retries, partitions and crashes. */

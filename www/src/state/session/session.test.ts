@@ -1,7 +1,8 @@
 // What of a playground is kept for a reload, when there is too much of it, and when what was kept is damaged.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { Cluster } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { NO_MARKUP } from '../host.js';
@@ -90,7 +91,7 @@ test('only the damaged fields of a stored run are dropped', async () => {
 
 test('every built-in scenario passes the validation of stored scenarios', () => {
   const folder = new URL('../../../../scenarios/', import.meta.url);
-  const names = readdirSync(folder).filter((name) => name.endsWith('.json') && name !== 'expected-hashes.json');
+  const names = listFolder(folder).filter((name) => name.endsWith('.json') && name !== 'expected-hashes.json');
   expect(names.length).toBeGreaterThan(50);
   for (const name of names)
     expect(() => scenario(JSON.parse(readFileSync(new URL(name, folder), 'utf8')), name)).not.toThrow();

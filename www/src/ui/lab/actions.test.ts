@@ -1,7 +1,8 @@
 // What a line of a script does: the engine gives every action back as it was written, and it is said in both languages.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { Cluster } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
@@ -49,7 +50,7 @@ const said = (cluster: Cluster) =>
 
 test('every action of every scenario is described in the words of the engine', { tags: 'full' }, async () => {
   const kinds = new Set<string>();
-  for (const file of readdirSync(SCENARIOS)) {
+  for (const file of listFolder(SCENARIOS)) {
     if (file === 'expected-hashes.json' || OTHER_DESIGNS.has(file)) continue;
     const cluster = await Cluster.fromScenario(readFileSync(new URL(file, SCENARIOS), 'utf8'));
     cluster.runScript({ maxSteps: 20_000 });

@@ -1,7 +1,8 @@
 // The schema's mistakes, each with its path, its line and what it is; and every built-in scenario without any.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { listFolder } from '../../../../../tools/scripts/build/folders.mjs';
 import { Cluster } from '../../../engine.js';
 import { MAX_SCENARIO } from './draft.js';
 import { layOut } from './layout-json.js';
@@ -115,7 +116,7 @@ test('an error that only the engine finds is reported at the path that it names'
 });
 
 test('every built-in scenario is free of mistakes', async () => {
-  for (const file of readdirSync(SCENARIOS).filter((name) => name !== 'expected-hashes.json')) {
+  for (const file of listFolder(SCENARIOS).filter((name) => name !== 'expected-hashes.json')) {
     expect([file, told(readFileSync(new URL(file, SCENARIOS), 'utf8'))]).toEqual([file, []]);
   }
 });
