@@ -34,7 +34,8 @@ jobs:
         with:
           node-version: latest
       - run: npm install --global npm@latest
-      - run: rustup update stable && rustup default stable
+      # Without the override, the scripts would install the tested Rust.
+      - run: rustup update stable && rustup default stable && rustup override set stable
       - name: npm start
         run: node tools/scripts/checks/start-check.mjs
       - run: npm test

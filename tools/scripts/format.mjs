@@ -7,7 +7,7 @@ import { main, step } from './build/step.mjs';
 
 main(async () => {
   requireNode();
-  requireRust();
+  await requireRust();
   await ensureRustComponents();
   await installPackages();
   await step('Rust', () => run('cargo', ['fmt', '--all']));

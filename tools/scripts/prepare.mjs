@@ -6,5 +6,8 @@
 import { realpathSync } from 'node:fs';
 import { root } from './build/paths.mjs';
 
+// Installing a package must not download a compiler.
+process.env.RUSTUP_AUTO_INSTALL = '0';
+
 const project = process.env.npm_config_local_prefix;
 if (project !== undefined && realpathSync(project) !== root) await import('./build.mjs');

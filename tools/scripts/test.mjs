@@ -5,7 +5,7 @@
 // `node tools/scripts/test.mjs rust web` runs these groups, whole: lint, rust, web, e2e, package, firefox.
 // The group slow-unit is what the full tier adds to the unit tests, on the optimised engine.
 // Browser tests start after the last compiler has ended, so that they never compete for the processor.
-// The last line counts the tests, each other check as one: "412 passed, 0 failed". Only the reason for a failed set-up follows it.
+// The last line counts the tests, each other check as one: "412 passed, 0 failed". Only advice on a failure follows it.
 
 import { SUPPORTED, supportedGo } from '../../bin/go-test/toolchain.mjs';
 import { buildPackage } from './build/package.mjs';
@@ -55,6 +55,7 @@ async function lint(toolchain) {
 async function native() {
   const crate = isRest ? 'raft-sim' : undefined;
   await tally.check('Rust tests', () => rust.tests(full, crate));
+  if (!full) await tally.check('tests inside raft-sim/src', () => rust.simUnitTests(crate));
   await tally.check('Rust doc tests', () => rust.docTests(full, crate));
   await tally.check('tests of xtask', rust.xtaskTests);
   if (!isRest) await tally.check('raft-core without std', rust.noStd);
@@ -135,7 +136,7 @@ async function groupChecks(toolchain) {
 async function checks() {
   requireUnix();
   requireNode();
-  requireRust();
+  await requireRust();
   const toolchain = await wasmToolchain();
   await fetchCrates();
   await (isBasic ? basicChecks : groupChecks)(toolchain);

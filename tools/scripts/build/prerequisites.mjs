@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { at } from './paths.mjs';
 import { ask, run } from './run.mjs';
+import { howToAdd, isFromRustup, preferRust } from './rustup.mjs';
 import { Missing, step } from './step.mjs';
 
 /** Whether dotted version `have` is at least `want`. */
@@ -59,8 +60,9 @@ export const debugEngineFailure = (cause, version) =>
     { cause },
   );
 
-export function requireRust() {
+export async function requireRust() {
   const want = RUST_VERSION;
+  await preferRust(want);
   const cargo = ask('cargo', ['--version']);
   const rustc = ask('rustc', ['--version']);
   if (cargo === undefined || rustc === undefined) {
@@ -68,9 +70,8 @@ export function requireRust() {
   }
   const have = rustc.split(' ')[1];
   if (!atLeast(have, want)) {
-    throw new Missing(
-      `Rust ${have} is too old: install Rust ${want} or newer, for example by \`rustup update stable\`.`,
-    );
+    const how = isFromRustup() ? 'by `rustup update stable`' : 'from https://rustup.rs';
+    throw new Missing(`Rust ${have} is too old: install Rust ${want} or newer, for example ${how}.`);
   }
   // On Windows the linker is not on the path. rustc finds it, or says what to install.
   if (process.platform !== 'win32' && ask('cc', ['--version']) === undefined) {
@@ -78,6 +79,10 @@ export function requireRust() {
       process.platform === 'darwin' ? '`xcode-select --install`' : 'on Debian: `apt-get install gcc libc6-dev`';
     throw new Missing(`No C linker was found: install one (${how}).`);
   }
+  if (isNewerRust(rustc))
+    process.once('exit', (code) => {
+      if (code !== 0) console.error(`This ran with Rust ${have}. The project is tested with Rust ${want}.`);
+    });
 }
 
 /** The tests use shell scripts, signals and symbolic links. */
@@ -92,10 +97,10 @@ export async function ensureRustComponents() {
     ['rustfmt', 'clippy'].filter((name) => ask('cargo', [name.replace('rust', ''), '--version']) === undefined);
   if (missing().length === 0) return;
   await step('rustfmt and clippy', async (note) => {
-    await run('rustup', ['component', 'add', ...missing()]).catch(() => undefined);
+    const cause = isFromRustup() && (await run('rustup', ['component', 'add', ...missing()]).catch((error) => error));
     if (missing().length > 0) {
       const names = missing().join(' ');
-      throw new Missing(`${names} could not be installed: install it by \`rustup component add ${names}\`.`);
+      throw new Missing(`${names} could not be installed: ${howToAdd('component', names)}.`, { cause });
     }
     note('installed');
   });

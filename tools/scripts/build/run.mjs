@@ -41,7 +41,7 @@ export function run(program, args = [], { env = {}, cwd = root, timeoutMs, inher
   return new Promise((resolve, reject) => {
     const child = spawn(...commandLine(program, args), {
       cwd,
-      env: { ...process.env, ...env },
+      env: { ...process.env, ...(program === 'npm' && INNER_NPM), ...env },
       stdio: inherit ? 'inherit' : ['ignore', 'pipe', 'pipe'],
       timeout: timeoutMs,
     });
@@ -62,6 +62,9 @@ export function run(program, args = [], { env = {}, cwd = root, timeoutMs, inher
     });
   });
 }
+
+/** `npm run` exports a user's `allow-scripts`, and an install by npm 11.17 to 12.0 refuses it from the environment. */
+const INNER_NPM = { npm_config_allow_scripts: undefined };
 
 /** Runs a program that an npm package brings along. */
 export function runTool(name, args, { from = name, ...options } = {}) {

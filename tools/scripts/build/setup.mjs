@@ -13,7 +13,7 @@ import { wasmToolchain } from './wasm-toolchain.mjs';
  */
 export async function setUp(options) {
   requireNode();
-  requireRust();
+  await requireRust();
   const toolchain = await wasmToolchain();
   await fetchCrates();
   // Only an optimised build needs a package, wasm-opt.

@@ -8,7 +8,8 @@ import { join } from 'node:path';
 import { aptInstall, canInstall } from './apt.mjs';
 import { target } from './paths.mjs';
 import { ask, run } from './run.mjs';
-import { Missing, step } from './step.mjs';
+import { howToAdd, isFromRustup } from './rustup.mjs';
+import { explanation, Missing, print, step } from './step.mjs';
 
 export const TRIPLE = 'wasm32-unknown-unknown';
 
@@ -70,15 +71,6 @@ function debianIsComplete() {
   );
 }
 
-async function rustupCanAddTarget() {
-  try {
-    await run('rustup', ['target', 'add', TRIPLE], { timeoutMs: 120_000 });
-  } catch {
-    return false;
-  }
-  return rustupHasTarget();
-}
-
 /**
  * The first way that works. `RAFT_WASM_TOOLCHAIN=rustup` or `=debian` leaves only that one.
  *
@@ -97,12 +89,15 @@ export const wasmToolchain = () =>
     if (only !== 'rustup') {
       if (debianIsComplete()) return found(debian(), "ready, by Debian's compiler");
     }
-    if (only !== 'debian') {
-      if (await rustupCanAddTarget()) return found(rustup(), 'installed by rustup');
+    if (only !== 'debian' && isFromRustup()) {
+      await run('rustup', ['target', 'add', TRIPLE], { timeoutMs: 120_000 }).catch((error) =>
+        print(`${explanation(error)}\n`),
+      );
+      if (rustupHasTarget()) return found(rustup(), 'installed by rustup');
     }
     if (only !== 'rustup' && canInstall()) {
       await aptInstall(DEBIAN_PACKAGES);
       if (debianIsComplete()) return found(debian(), "installed, by Debian's compiler");
     }
-    throw new Missing(`Rust cannot build for WebAssembly yet: install its target by \`rustup target add ${TRIPLE}\`.`);
+    throw new Missing(`Rust cannot build for WebAssembly yet: ${howToAdd('target', TRIPLE)}.`);
   });

@@ -15,8 +15,8 @@ import { vitest } from './web-checks.mjs';
 
 /** @type {Record<string, Group>} */
 export const NIGHTLY_GROUPS = {
-  sweeps(args) {
-    requireRust();
+  async sweeps(args) {
+    await requireRust();
     return sweeps(args);
   },
   exercises: unit('src/course/exercises/'),
