@@ -1,6 +1,7 @@
 import { screenScale } from '../screen-scale.js';
 import type { Picture } from './caption.js';
 import { fromTheRight, RIGHT_TO_LEFT } from './direction.js';
+import { hatchLines } from './hatching.js';
 import { box, type Mark, type Matrix, path, type Rectangle, type TextMark, text } from './marks.js';
 
 interface Place {
@@ -203,7 +204,10 @@ function background(at: DOMRect, style: CSSStyleDeclaration, place: Place, marks
     at.height - width,
     Number.parseFloat(style.borderTopLeftRadius) * (style.borderTopLeftRadius.endsWith('%') ? at.width / 100 : 1),
   );
-  marks.push(path(d, { fill, stroke, strokeWidth: width, dash, opacity: place.opacity, clip: place.clip }));
+  const { opacity, clip } = place;
+  marks.push(path(d, { fill, stroke, strokeWidth: width, dash, opacity, clip }));
+  const hatch = /^repeating-linear-gradient\(135deg, (\w+\(.*?\))/.exec(style.backgroundImage)?.[1];
+  if (hatch) marks.push(path(hatchLines(at), { stroke: colour(hatch), strokeWidth: 2, opacity, clip }));
 }
 
 /** The "…" of a box that omits its text. On the page it is generated content, which has no node. */

@@ -1,6 +1,7 @@
 // The shapes that the logs of a poster share with their key.
 
 import type { Overwritten } from '../../../model/logs/log-cells.js';
+import { hatchLines } from '../../../ui/graphics/hatching.js';
 import { box, type Mark, n, type PathMark, path } from '../../../ui/graphics/marks.js';
 import { measure } from '../../../ui/graphics/text.js';
 import { LIGHT, tintOf } from '../colours.js';
@@ -17,15 +18,8 @@ export const PENDING: Partial<PathMark> = { dash: [3, 2], fillOpacity: 0.55 };
 export const VOLATILE: Partial<PathMark> = { dash: [1, 2] };
 export const COMMIT_BAR: Partial<PathMark> = { stroke: LIGHT.ink, strokeWidth: 2 };
 
-/** Diagonal lines, cut at the edges of the area. */
-export function hatching({ x, y, width, height }: Area): Mark {
-  const strokes: string[] = [];
-  for (let along = 8; along < width + height - 4; along += 9) {
-    const [from, to] = [Math.max(0, along - height), Math.min(width, along)];
-    strokes.push(`M${n(x + from)} ${n(y + along - from)}L${n(x + to)} ${n(y + along - to)}`);
-  }
-  return path(strokes.join(''), { stroke: LIGHT.muted, strokeWidth: 2, strokeOpacity: 0.22 });
-}
+export const hatching = (area: Area): Mark =>
+  path(hatchLines(area), { stroke: LIGHT.muted, strokeWidth: 2, strokeOpacity: 0.22 });
 
 /** What an overwritten entry can say, the fullest first. */
 export const traceTexts = ({ entry }: Overwritten): string[] => [`${entry.term} ${entry.text}`.trim(), `${entry.term}`];
