@@ -44,12 +44,17 @@ export class QuorumFinder {
 }
 
 /**
- * The configuration in which a leader counted the quorum for a commit. It is read one step earlier, because the leader
- * may append the next configuration in the same step as the commit.
+ * The configuration in which a leader counted the quorum for a commit. The step of the commit may also append a
+ * configuration, which counts only if it comes first.
  */
-function configurationAtCommit(run: Run, { step, server }: EventView): Configuration {
+function configurationAtCommit(run: Run, { id, step, server }: EventView): Configuration {
   const indexes = configurationIndexes(run);
-  const members = indexes.length > 0 ? readMembership(run.at(Math.max(0, step - 1)), indexes).servers : [];
+  if (indexes.length === 0) return initialConfiguration(run);
+  const since = run.at(Math.max(0, step - 1)).frame().header.events;
+  const isChanged = run
+    .events({ since, limit: id - since })
+    .some((event) => event.id < id && event.kind === 'configurationChanged');
+  const members = readMembership(run.at(isChanged ? step : Math.max(0, step - 1)), indexes).servers;
   return members[(server ?? 0) - 1]?.configuration ?? initialConfiguration(run);
 }
 
