@@ -37,7 +37,7 @@ export function withNames<T extends CoreStrings>(strings: T, display: () => Disp
       const [from, to] = [message.from, message.to].map((id) => named.serverName(id));
       return sentence.replace(/(?: server|节点) \d+( \S+ )\d+/, ` ${from}$1${to}`);
     },
-    saysLeader: (id, term) => opening(id, original.saysLeader(id, term)),
+    saysLeader: (id, ...rest) => opening(id, original.saysLeader(id, ...rest)),
     isLabel: (key, value) => value === '' && (display().labels?.includes(key) ?? false),
   };
   const named = { ...(wrap(original) as T), ...changes };

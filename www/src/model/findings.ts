@@ -54,7 +54,15 @@ export type Finding =
   | { kind: 'extraTimeout'; server: number; cause: ExtraTimeoutCause }
   /** There is no leader and no candidate. */
   | { kind: 'leaderless'; next: number; ms: number }
-  | { kind: 'notCommitted'; leader: number; index: number; have: number; need: number; missing: Missing[] }
+  | {
+      kind: 'notCommitted';
+      leader: number;
+      isOld?: boolean;
+      index: number;
+      have: number;
+      need: number;
+      missing: Missing[];
+    }
   | { kind: 'olderTerm'; leader: number; index: number; term: number; current: number; hasOwnEntry: boolean }
   | UnknownCommit
   | { kind: 'transferring'; leader: number; target: number; match: number; last: number }

@@ -4,11 +4,11 @@ import { ROLE, STATUS, TIMER } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { mayCampaign } from '../../model/cluster/campaigns.js';
+import { newestServer } from '../../model/cluster/newest.js';
 import { type FrameMessage, type FrameServer, KIND_NAMES, type LogEntryView } from '../../model/index.js';
 import { type GivenLogs, isGivenEntry } from '../../model/logs/given-logs.js';
 import { LETTER, type Mark, type Overwritten } from '../../model/logs/log-cells.js';
 import { describeWindow } from '../../panels/logs/labels.js';
-import { referenceOf } from '../../panels/logs/log-conflicts.js';
 import { languageIn } from '../../util/language.js';
 import { shorten } from '../../util/shorten.js';
 import { WORDS, type Words } from './words.js';
@@ -123,7 +123,7 @@ export function explainCell(run: Run, cell: DrawnCell, t: CoreStrings, given?: G
   // The commands and the commits behind given logs are invented.
   const isGiven = isGivenEntry(given, entry);
   const [label = ''] = describeWindow(run, log, t).get(index)?.labels ?? [];
-  const reference = cell.is('conflict') && referenceOf(servers);
+  const reference = cell.is('conflict') && newestServer(servers);
   return explanation(
     words,
     words.entry(name, index, entry.term),

@@ -87,7 +87,8 @@ export const core = {
   tryAgain: 'Try again',
 
   // ------------------------------------------------------------ spoken announcements
-  saysLeader: (id: number, term: number): string => `Server ${id} became leader in term ${term}.`,
+  saysLeader: (id: number, term: number, isNew = true): string =>
+    `Server ${id} ${isNew ? 'became' : 'is'} leader in term ${term}.`,
   saysNoLeader: 'There is no leader.',
   saysCommitted: (index: number): string => `Entry ${index} is committed.`,
   saysViolation: (name: string): string => `“${name}” is violated.`,

@@ -51,7 +51,7 @@ export function findingInEnglish(found: Finding): string {
     case 'leaderless':
       return `There is no leader. S${found.next} will time out first, in ${Math.round(found.ms)} ms.`;
     case 'notCommitted':
-      return `Leader S${found.leader} cannot commit entry ${found.index} yet: it knows of ${found.have} of the ${found.need} copies needed. Waiting for ${missing(found.missing)}.`;
+      return `Leader S${found.leader} cannot commit entry ${found.index}${found.isOld ? '' : ' yet'}: it knows of ${found.have} of the ${found.need} copies needed. Waiting for ${missing(found.missing)}.`;
     case 'olderTerm':
       return `Leader S${found.leader} cannot commit entry ${found.index} just because a majority stores it: it is from the earlier term ${found.term} (§5.4.2). Committing an entry of term ${found.current} would commit it too.`;
     case 'unknownCommit':

@@ -80,7 +80,8 @@ export const core: typeof english = {
   tryAgain: '重试',
 
   // ------------------------------------------------------------ spoken announcements
-  saysLeader: (id: number, term: number): string => `节点 ${id} 成为任期 ${term} 的 Leader。`,
+  saysLeader: (id: number, term: number, isNew = true): string =>
+    `节点 ${id} ${isNew ? '成为' : '是'}任期 ${term} 的 Leader。`,
   saysNoLeader: '没有 Leader。',
   saysCommitted: (index: number): string => `日志条目 ${index} 已提交。`,
   saysViolation: (name: string): string => `违反了“${name}”。`,

@@ -46,9 +46,9 @@ export function chineseMessage(message: MessageData): string {
 
 /** Why a commit, a read or a leadership transfer is waiting at a server. */
 export const chineseBlock = {
-  commit: (server: number, block: CommitBlock): string => {
+  commit: (server: number, block: CommitBlock, isOld: boolean): string => {
     const missing = block.missing.map((id) => `S${id}`).join('、');
-    return `${blocked(`S${server}`, block)}${missing === '' ? '' : `；${missing} 尚未确认`}`;
+    return `${blocked(`S${server}`, block, isOld)}${missing === '' ? '' : `；${missing} 尚未确认`}`;
   },
   read: (server: number, block: ReadBlock): string => waiting(`S${server}`, block),
   transfer: (server: number, block: TransferBlock): string =>
@@ -186,9 +186,9 @@ function denies(reason: VoteDenial): string {
   }
 }
 
-function blocked(who: string, reason: CommitReason): string {
+function blocked(who: string, reason: CommitReason, isOld = false): string {
   return reason.type === 'noQuorum'
-    ? `${who} 还不能提交条目 ${reason.index}：它只确认了 ${reason.have} 份副本，需要 ${reason.need} 份`
+    ? `${who} ${isOld ? '无法' : '还不能'}提交条目 ${reason.index}：它只确认了 ${reason.have} 份副本，需要 ${reason.need} 份`
     : `${who} 不能仅凭“已复制到多数派”就提交条目 ${reason.index}：它属于旧任期 ${reason.entryTerm}`;
 }
 

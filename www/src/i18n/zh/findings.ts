@@ -51,7 +51,7 @@ export function findingInChinese(found: Finding): string {
     case 'leaderless':
       return `目前没有 Leader。S${found.next} 将在 ${Math.round(found.ms)} ms 后最先选举超时。`;
     case 'notCommitted':
-      return `Leader S${found.leader} 还不能提交条目 ${found.index}：它只确认了 ${found.have} 份副本，需要 ${found.need} 份。正在等待 ${missing(found.missing)}。`;
+      return `Leader S${found.leader} ${found.isOld ? '无法' : '还不能'}提交条目 ${found.index}：它只确认了 ${found.have} 份副本，需要 ${found.need} 份。正在等待 ${missing(found.missing)}。`;
     case 'olderTerm':
       return `Leader S${found.leader} 不能仅凭“已复制到多数派”就提交条目 ${found.index}：它属于旧任期 ${found.term}（§5.4.2）。任期 ${found.current} 的条目提交时，它会随之提交。`;
     case 'unknownCommit':

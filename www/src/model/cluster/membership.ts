@@ -2,7 +2,7 @@
 
 import { MEMBER, STATUS } from '../../engine/frame.js';
 import type { RunState } from '../../engine/run.js';
-import { type Frame, isSpare, leaderOf } from '../index.js';
+import { type Frame, type FrameServer, isSpare } from '../index.js';
 import type { Membership } from '../stage-facts.js';
 import {
   type Configuration,
@@ -14,6 +14,7 @@ import {
   storedConfigurations,
 } from './configurations.js';
 import { isQuorum } from './majority.js';
+import { currentLeader, newestServer } from './newest.js';
 
 /** One server's place in the cluster. */
 export interface MemberStatus {
@@ -29,6 +30,8 @@ export interface MemberStatus {
   removedAt: number | null;
   /** How many entries a learner lacks while it catches up. */
   behind: number;
+  /** Only an entry that the newest log lacks has added it, and it has heard nothing of that. */
+  isStillSpare?: boolean;
 }
 
 export interface ClusterMembership {
@@ -36,7 +39,13 @@ export interface ClusterMembership {
   servers: readonly MemberStatus[];
   /** The latest configuration that a majority of its voters stores, crashed or not. */
   agreed: Configuration;
+  /** That of the newest log. */
+  latest: Configuration;
 }
+
+/** All servers but the spares. */
+export const drawnServers = (frame: Frame, membership?: ClusterMembership): FrameServer[] =>
+  frame.servers.filter((server, i) => !isSpare(server) && !membership?.servers[i]?.isStillSpare);
 
 /** `indexes` may be those of a later step. */
 export function readMembership(run: RunState, indexes = configurationIndexes(run)): ClusterMembership {
@@ -50,27 +59,34 @@ export function readMembership(run: RunState, indexes = configurationIndexes(run
     removedAt: null,
     behind: 0,
   };
-  if (indexes.length === 0) return { servers: frame.servers.map(() => ordinary), agreed: initial };
+  if (indexes.length === 0) return { servers: frame.servers.map(() => ordinary), agreed: initial, latest: initial };
 
   const views = frame.servers.map(({ id }) => run.inspect(id));
   const observed = observedConfiguration(frame);
-  const isKnown = observed.voters.length > 0;
   // A recorded run may give only `member` and `joint`. Each of its servers then has the default configuration.
   const hasOnlyDefaults = views.every(({ configuration: own }) => own.voters.length === 0 || isSame(own, initial));
-  if (isKnown && hasOnlyDefaults && !isSame(observed, initial)) {
+  if (observed.voters.length > 0 && hasOnlyDefaults && !isSame(observed, initial)) {
     const describe = (id: number) => ({ ...ordinary, configuration: observed, member: membershipIn(observed, id) });
-    return { servers: frame.servers.map(({ id }) => describe(id)), agreed: observed };
+    return { servers: frame.servers.map(({ id }) => describe(id)), agreed: observed, latest: observed };
   }
 
   const logs = frame.servers.map(({ id }) => storedConfigurations(run, id, indexes));
-  const all = logs.flat().sort(byPosition);
+  const newest = newestServer(frame.servers) as FrameServer;
+  const latest = views[newest.id - 1]?.configuration ?? initial;
+  // An entry that the newest log lacks adds and removes nobody, unless it is committed.
+  const all = frame.servers
+    .flatMap(({ commitIndex }, i) =>
+      (logs[i] ?? []).filter((entry, at) => at === 0 || entry.index <= commitIndex || hasEntry(run, newest, entry)),
+    )
+    .sort(byPosition);
   // A snapshot holds only what is committed.
   const isAgreed = (entry: StoredConfiguration) =>
     logs.some(([first]) => first === entry) ||
     isQuorum(entry, (id) => logs[id - 1]?.some((own) => byPosition(own, entry) === 0) === true);
   const agreed = all.findLast(isAgreed) ?? initial;
   const after = (entry: StoredConfiguration) => all.filter((other) => byPosition(other, entry) > 0);
-  const progress = views[(leaderOf(frame)?.id ?? 0) - 1]?.progress;
+  const leader = currentLeader(frame);
+  const progress = views[(leader?.id ?? 0) - 1]?.progress;
 
   const servers = frame.servers.map((server, i): MemberStatus => {
     const { id } = server;
@@ -81,7 +97,10 @@ export function readMembership(run: RunState, indexes = configurationIndexes(run
     const later = after(own.at(-1) ?? initial);
     const isOutdated = configuration.voters.length === 0 || (later.includes(agreed) && !isSame(configuration, agreed));
     const status = { ...ordinary, configuration, isOutdated };
-    if ((names(initial) || all.some(names)) && !names(agreed) && !after(agreed).some(names)) {
+    const wasMember = names(initial) || all.some(names);
+    if (!wasMember && !names(latest) && (isOutdated || !names(configuration)))
+      return { ...status, member: 'outsider', isStillSpare: isSpare({ ...server, member: 0 }) };
+    if (wasMember && !names(agreed) && !after(agreed).some(names)) {
       const log = logs.find((entries) => entries.includes(agreed)) ?? [];
       const last = log.findLastIndex(names);
       return {
@@ -93,21 +112,27 @@ export function readMembership(run: RunState, indexes = configurationIndexes(run
     }
     // It has the entry of its own removal, and no later one takes it back.
     const lastOwn = own.findLast(names);
-    if (configuration.voters.length > 0 && !names(configuration) && lastOwn && !later.some(names))
+    if (configuration.voters.length > 0 && !names(configuration) && lastOwn && !names(latest))
       return { ...status, member: isJoint(lastOwn) ? null : membershipIn(lastOwn, id), exit: 'leaving' };
 
-    const source = [configuration, observed, ...later.toReversed()].find(names);
+    const source = [configuration, latest, ...later.toReversed()].find(names);
     const member = source ? membershipIn(source, id) : 'outsider';
-    const isLeaving = source !== undefined && isKnown && !names(observed) && later.some((entry) => !names(entry));
+    const isLeaving = source !== undefined && !names(latest) && logs[newest.id - 1]?.some(names);
     const isCatchingUp = progress?.find((peer) => peer.server === id)?.catchUp?.caughtUp === false;
-    const lag = (leaderOf(frame)?.lastIndex ?? 0) - server.lastIndex;
+    const lag = (leader?.lastIndex ?? 0) - server.lastIndex;
     const behind = member === 'learner' && isCatchingUp && server.status !== STATUS.crashed ? Math.max(0, lag) : 0;
     return { ...status, member, exit: isLeaving ? 'leaving' : null, behind };
   });
-  return { servers, agreed };
+  return { servers, agreed, latest };
 }
 
-/** The configuration of the latest leader, or without one that of the server with the highest commitIndex. */
+/** Whether a server certainly has this entry. Within a snapshot, that is known only for entries of its last term. */
+function hasEntry(run: RunState, { id }: FrameServer, { index, term }: StoredConfiguration): boolean {
+  const log = run.log(id, index, 1);
+  return term === (index <= log.lastIncludedIndex ? log.lastIncludedTerm : log.entries[0]?.term);
+}
+
+/** The configuration that the frame gives. It can be that of an old leader. */
 function observedConfiguration({ servers }: Frame): Configuration {
   const having = (bit: number) => servers.filter(({ member }) => member & bit).map(({ id }) => id);
   return {

@@ -63,6 +63,14 @@ export class EntryHistory {
     return isKnown || this.commitOf(entry) !== undefined;
   }
 
+  /** Whether another entry is known to be committed at its index, and this one is not. A recording may lack the events to tell. */
+  isSuperseded(entry: LogEntryView): boolean {
+    const { index } = entry;
+    if (this.isCommitted(entry)) return false;
+    const { step = 0, server } = this.commits.find(({ data }) => data.from < index && index <= data.to) ?? {};
+    return Boolean(server && (this.entryAt(step, server, index) ?? this.entryAt(step - 1, server, index)));
+  }
+
   /** The event with which a server first committed this entry. */
   commitOf(entry: LogEntryView): EventView | undefined {
     const { index } = entry;

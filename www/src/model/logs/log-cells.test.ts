@@ -25,6 +25,7 @@ function row(
     firstConflict: null,
     labels: new Map(),
     committed: new Set(),
+    superseded: new Set(),
     overwritten: new Map(),
     log: { server: id, lastIncludedIndex, lastIncludedTerm, firstIndex, lastIndex, entries },
     ...more,
@@ -42,9 +43,10 @@ test('an entry of another term than the reference’s is in conflict, one behind
   expect(conflicts(reference, reference, 3)).toEqual(['=', '=', '=']);
 });
 
-test('of the entries that the reference log has compacted, only the last can be compared', () => {
+test('of the entries that the reference log has compacted, the last is compared, and those that are superseded conflict', () => {
   const reference = row(1, [4], { snapshot: [3, 2] });
   expect(conflicts(row(2, [9, 9, 9, 4]), reference, 4)).toEqual(['=', '=', 'differs', '=']);
+  expect(conflicts(row(2, [1, 1], { superseded: new Set([2]) }), reference, 2)).toEqual(['=', 'superseded']);
 });
 
 test('the visible part of a snapshot is one cell', () => {

@@ -4,19 +4,21 @@ import { can, type Run } from '../../engine/run.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import { isMember } from '../../model/cluster/configurations.js';
 import { readMembership } from '../../model/cluster/membership.js';
-import type { MessageView, ServerView } from '../../model/index.js';
+import { isOldLeader } from '../../model/cluster/newest.js';
+import type { FrameServer, MessageView, ServerView } from '../../model/index.js';
 import { unknownCommit } from '../../model/logs/unknown-commit.js';
 
 /** What a server is waiting for. */
 export function serverNotes(run: Run, server: ServerView, t: PanelStrings): string[] {
   const unknown = unknownCommit(run, server.id);
-  if (!unknown) return t.hindrances(server);
+  const frame = run.frame();
+  if (!unknown) return t.hindrances(server, isOldLeader(frame.servers[server.id - 1] as FrameServer, frame));
   return [t.finding(unknown), ...t.hindrances({ ...server, commitBlock: null, commitBlocked: null })];
 }
 
 /** For a removed server that still counts itself as a member. */
 export function removalNotes(run: Run, id: number, t: Pick<PanelStrings, 'toolbar' | 'serverName'>): string[] {
-  const status = run.frame().servers[id - 1]?.member === 0 ? readMembership(run).servers[id - 1] : undefined;
+  const status = readMembership(run).servers[id - 1];
   const isUnaware = status?.exit === 'removed' && isMember(status.configuration, id);
   return isUnaware ? [t.toolbar.missedRemoval(t.serverName(id), status.removedAt)] : [];
 }

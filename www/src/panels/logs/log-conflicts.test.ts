@@ -1,48 +1,6 @@
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { atLessonStep } from '../../../testing/lesson-step.js';
-import { type FrameServer, MEMBER, ROLE, STATUS } from '../../engine.js';
-import { type Comparable, firstConflict, hasLogMatching, referenceOf } from './log-conflicts.js';
-
-/** Servers in the order of their ids, which run, follow and vote unless said otherwise. */
-const servers = (...all: Partial<FrameServer>[]) =>
-  all.map(
-    (own, i) => ({ id: i + 1, status: STATUS.up, role: ROLE.follower, member: MEMBER.voter, ...own }) as FrameServer,
-  );
-
-describe('the logs are compared', () => {
-  const long = { lastTerm: 2, lastIndex: 9 };
-  const recent = { lastTerm: 3, lastIndex: 4 };
-
-  test('with that of the leader of the highest term, whatever the others have', () => {
-    const leader = { role: ROLE.leader, lastTerm: 1, lastIndex: 1 };
-    expect(referenceOf(servers(long, { ...leader, term: 4 }, { ...leader, term: 5 }, recent))?.id).toBe(3);
-  });
-
-  test('while nobody leads, with the one that would win an election (§5.4.1)', () => {
-    expect(referenceOf(servers(long, recent))?.id).toBe(2);
-    expect(referenceOf(servers(recent, long, { ...recent, lastIndex: 5 }))?.id).toBe(3);
-    expect(referenceOf(servers(long, recent, recent))?.id).toBe(2);
-  });
-
-  test('with that of a server that can be elected: it runs and votes', () => {
-    const crashed = { ...recent, status: STATUS.crashed, role: ROLE.leader };
-    const learner = { ...recent, member: MEMBER.learner };
-    const outgoing = { ...long, member: MEMBER.outgoingVoter };
-    expect(referenceOf(servers(crashed, learner, { ...recent, member: 0 }, outgoing, long, long))?.id).toBe(4);
-    // Half of C_new is down, so no server can be elected.
-    expect(referenceOf(servers(crashed, learner, { ...recent, member: 0 }, outgoing, long))?.id).toBe(1);
-  });
-
-  test('with that of a crashed voter if no majority runs, because a minority may lack committed entries', () => {
-    const down = { status: STATUS.crashed };
-    expect(referenceOf(servers(long, { ...recent, ...down }, { ...long, ...down }))?.id).toBe(2);
-  });
-
-  test('with the most up-to-date one of all if none runs', () => {
-    const down = { status: STATUS.crashed, member: 0 };
-    expect(referenceOf(servers({ ...long, ...down }, { ...recent, ...down }))?.id).toBe(2);
-  });
-});
+import { type Comparable, firstConflict, hasLogMatching } from './log-conflicts.js';
 
 function log(terms: number[], first = 1): Comparable & { asked: number } {
   const own = {

@@ -1,24 +1,27 @@
-import { type FrameServer, MEMBER, ROLE, STATUS } from '../../engine/frame.js';
 import type { RunState } from '../../engine/run.js';
-import { isQuorum } from '../../model/cluster/majority.js';
 import { isSafetyRule } from '../../model/cluster/rules.js';
-import type { RuleName } from '../../model/index.js';
+import { appearance, type FrameServer, type RuleName } from '../../model/index.js';
+import { entryIn } from '../../model/logs/entry-history.js';
+import type { LogHistory } from './log-history.js';
 
-/**
- * Whose log the others are compared with: that of the leader of the highest term; while nobody leads, the most up-to-date one
- * among the running servers that vote, or among all that vote if too few run to elect anyone.
- */
-export function referenceOf(servers: readonly FrameServer[]): FrameServer | undefined {
-  const running = servers.filter(({ status }) => status === STATUS.up);
-  const leaders = running.filter(({ role }) => role === ROLE.leader);
-  if (leaders.length > 0) return leaders.reduce((best, server) => (server.term > best.term ? server : best));
-  const voters = servers.filter(({ member }) => (member & (MEMBER.voter | MEMBER.outgoingVoter)) > 0);
-  const voting = voters.filter(({ status }) => status === STATUS.up);
-  const having = (bit: number) => voters.filter(({ member }) => member & bit).map(({ id }) => id);
-  const configuration = { voters: having(MEMBER.voter), votersOutgoing: having(MEMBER.outgoingVoter) };
-  const canElect = isQuorum(configuration, (id) => voting.some((server) => server.id === id));
-  const eligible = canElect ? voting : voters.length > 0 ? voters : servers;
-  return [...eligible].sort((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex || a.id - b.id)[0];
+/** By server: the first entry that conflicts with the log of `reference`. */
+export function firstConflicts(run: RunState, reference: FrameServer, history: LogHistory): Map<number, number | null> {
+  const frame = run.frame();
+  const matching = hasLogMatching(run);
+  const newest = comparable(run, reference);
+  const conflictIn = (server: FrameServer) => {
+    const { matchIndex, state } = frame.progress(reference.id, server.id);
+    // Where a later leader has written, what this one knows no longer holds.
+    const holds = appearance(reference) === 'leader' && state > 0 && server.term === reference.term;
+    const agreed = holds ? Math.min(matchIndex, server.lastIndex) : 0;
+    const termAt = (index: number) => {
+      if (index >= reference.lastIncludedIndex) return newest.termAt(index);
+      const entry = entryIn(run, server.id, index);
+      return entry && !history.isSuperseded(entry) ? entry.term : undefined;
+    };
+    return firstConflict({ first: 1, last: newest.last, termAt }, comparable(run, server), agreed, matching);
+  };
+  return new Map(frame.servers.map((server) => [server.id, server.id === reference.id ? null : conflictIn(server)]));
 }
 
 /** A log as far as it takes to compare it. */
@@ -75,4 +78,16 @@ export function firstConflict(
     else low = middle + 1;
   }
   return low;
+}
+
+function comparable(run: RunState, { id, lastIndex, lastTerm, lastIncludedIndex }: FrameServer): Comparable {
+  return {
+    first: lastIncludedIndex + 1,
+    last: lastIndex,
+    termAt: (index) => {
+      if (index === lastIndex) return lastTerm;
+      const { lastIncludedTerm, entries } = run.log(id, index, 1);
+      return index === lastIncludedIndex ? lastIncludedTerm : entries[0]?.term;
+    },
+  };
 }

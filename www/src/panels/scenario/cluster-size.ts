@@ -1,13 +1,11 @@
 import type { Run } from '../../engine/run.js';
+import { isMember } from '../../model/cluster/configurations.js';
 import { readMembership } from '../../model/cluster/membership.js';
-import { isSpare } from '../../model/index.js';
 
-/** How many servers are outside the latest configuration and still drawn. One is `leaving` until a majority stores its removal. */
-export function countFormerMembers(run: Run): { leaving: number; removed: number } {
-  const { servers } = run.frame();
-  const isKnown = servers.some(({ member }) => member !== 0);
-  const outsiders = servers.filter((server) => isKnown && server.member === 0 && !isSpare(server));
-  const statuses = outsiders.length > 0 ? readMembership(run).servers : [];
-  const count = (exit: string): number => outsiders.filter(({ id }) => statuses[id - 1]?.exit === exit).length;
-  return { leaving: count('leaving'), removed: count('removed') };
+/** How many servers are in the latest configuration, and how many have left it. One is `leaving` until a majority stores its removal. */
+export function countMembers(run: Run): { members: number; leaving: number; removed: number } {
+  const { servers, latest } = readMembership(run);
+  const count = (kind: string): number => servers.filter(({ exit }) => exit === kind).length;
+  const members = servers.filter((_, i) => isMember(latest, i + 1)).length;
+  return { members, leaving: count('leaving'), removed: count('removed') };
 }

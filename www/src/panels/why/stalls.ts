@@ -5,6 +5,7 @@ import type { Run } from '../../engine/run.js';
 import { recentOperations } from '../../model/clients/requests.js';
 import { hasBit, isJoint, isVoter } from '../../model/cluster/configurations.js';
 import { hasMajorityRule, isQuorum, isRuleOn, weakestCount } from '../../model/cluster/majority.js';
+import { isOldLeader } from '../../model/cluster/newest.js';
 import { currentExtraTimeout } from '../../model/events/extra-timeouts.js';
 import type { Finding, Missing } from '../../model/findings.js';
 import {
@@ -315,7 +316,8 @@ function commit(scene: Scene, leader: FrameServer): Finding[] {
   if (index === undefined) return found;
   const { voters, have, need } = weakestCount(configuration, holds(index), majority);
   const lacking = voters.filter((id) => !holds(index)(id)).map((id) => laggard(scene, leader, id, index));
-  return [...found, { kind: 'notCommitted', leader: leader.id, index, have, need, missing: lacking }];
+  const standing = isOldLeader(leader, scene.frame) && { isOld: true };
+  return [...found, { kind: 'notCommitted', leader: leader.id, ...standing, index, have, need, missing: lacking }];
 }
 
 function laggard(scene: Scene, leader: FrameServer, id: number, index: number): Missing {

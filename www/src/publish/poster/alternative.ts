@@ -1,9 +1,14 @@
 // The text alternatives of a poster's pictures.
 
 import { namesIn } from '../../i18n/named.js';
-import { type ClusterMembership, type MemberStatus, readMembership } from '../../model/cluster/membership.js';
-import { isOldLeader } from '../../model/cluster/old-leaders.js';
-import { appearance, isSpare } from '../../model/index.js';
+import {
+  type ClusterMembership,
+  drawnServers,
+  type MemberStatus,
+  readMembership,
+} from '../../model/cluster/membership.js';
+import { isOldLeader } from '../../model/cluster/newest.js';
+import { appearance } from '../../model/index.js';
 import { isInventedCommit } from '../../model/logs/given-logs.js';
 import type { Overwritten } from '../../model/logs/log-cells.js';
 import type { Arrow } from '../../panels/diagram/history.js';
@@ -58,19 +63,17 @@ export function describeRing(
 ): string {
   const frame = run.frame();
   const words = WORDS[languageIn(t.tag)];
-  const servers = frame.servers
-    .filter((server) => !isSpare(server))
-    .map((server) => {
-      const status = membership.servers[server.id - 1] as MemberStatus;
-      const isOld = isOldLeader(server, frame);
-      const notes = t.cluster.serverNotes({ ...status, isOld, elected: false, commits: false, picked: false });
-      const whole = t.serverLabel(server, appearance(server));
-      // The label ends with the commitIndex.
-      const label = isInventedCommit(story?.given, server.commitIndex) ? whole.replace(/[,，][^,，]*$/, '') : whole;
-      const more = details[server.id - 1]?.map(({ text }) => text) ?? [];
-      return words.list([label, ...notes, ...describeServer(server, status, t).notes, ...more]);
-    });
-  const groups = findPartitionGroups(frame);
+  const servers = drawnServers(frame, membership).map((server) => {
+    const status = membership.servers[server.id - 1] as MemberStatus;
+    const isOld = isOldLeader(server, frame);
+    const notes = t.cluster.serverNotes({ ...status, isOld, elected: false, commits: false, picked: false });
+    const whole = t.serverLabel(server, appearance(server));
+    // The label ends with the commitIndex.
+    const label = isInventedCommit(story?.given, server.commitIndex) ? whole.replace(/[,，][^,，]*$/, '') : whole;
+    const more = details[server.id - 1]?.map(({ text }) => text) ?? [];
+    return words.list([label, ...notes, ...describeServer(server, status, t).notes, ...more]);
+  });
+  const groups = findPartitionGroups(frame, membership);
   const sides = groups.map((ids) => ids.map((id) => `S${id}`).join(' '));
   const cutOf = (a: number, b: number) => {
     if (a === b || !frame.cut(a, b) || (a > b && frame.cut(b, a))) return [];
@@ -86,23 +89,20 @@ export function describeRing(
 
 export function describeLogs({ run, t }: Scene): string {
   const words = WORDS[languageIn(t.tag)];
-  const members = readMembership(run).servers;
-  const logs = run
-    .frame()
-    .servers.filter((server) => !isSpare(server))
-    .map((server) => {
-      const { id, lastIndex, lastIncludedIndex } = server;
-      const notes = words.list([
-        ...(isOldLeader(server, run.frame()) ? [t.cluster.oldLeader] : []),
-        ...(members[id - 1]?.exit === 'removed' ? [t.cluster.removed] : []),
-      ]);
-      const name = notes ? words.noted(t.serverName(id), notes) : t.serverName(id);
-      const from = Math.max(lastIncludedIndex, lastIndex - MAX_ENTRIES) + 1;
-      const terms = run.log(id, from, MAX_ENTRIES).entries.map(({ term }) => term);
-      const snapshot = lastIncludedIndex > 0 ? t.logs.snapshotThrough(lastIncludedIndex) : '';
-      const entries = `${from > lastIncludedIndex + 1 ? '… ' : ''}${terms.join(' ')}`;
-      return words.log(name, words.list([snapshot, entries].filter(Boolean)));
-    });
+  const membership = readMembership(run);
+  const logs = drawnServers(run.frame(), membership).map((server) => {
+    const { id, lastIndex, lastIncludedIndex } = server;
+    const notes = words.list([
+      ...(isOldLeader(server, run.frame()) ? [t.cluster.oldLeader] : []),
+      ...(membership.servers[id - 1]?.exit === 'removed' ? [t.cluster.removed] : []),
+    ]);
+    const name = notes ? words.noted(t.serverName(id), notes) : t.serverName(id);
+    const from = Math.max(lastIncludedIndex, lastIndex - MAX_ENTRIES) + 1;
+    const terms = run.log(id, from, MAX_ENTRIES).entries.map(({ term }) => term);
+    const snapshot = lastIncludedIndex > 0 ? t.logs.snapshotThrough(lastIncludedIndex) : '';
+    const entries = `${from > lastIncludedIndex + 1 ? '… ' : ''}${terms.join(' ')}`;
+    return words.log(name, words.list([snapshot, entries].filter(Boolean)));
+  });
   return words.sentences([words.logs, ...logs]);
 }
 

@@ -1,5 +1,6 @@
 import { can, type Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
+import { currentLeader } from '../../model/cluster/newest.js';
 import { leaderOf } from '../../model/index.js';
 import type { Hit } from '../../model/lab/breakpoints.js';
 import type { Layout, Tab } from '../../model/tabs.js';
@@ -46,6 +47,8 @@ export class RunMonitor {
   /** The position at the last `look()`. */
   #seen = '';
   #leader: number | null = null;
+  /** What the live region knows of the leader, and the number of events when that was last checked. */
+  #announced = { id: 0, term: 0, events: 0 };
   #violations = 0;
   #commitIndex = 0;
   /** Playback stops at only one violation. After that, the user knows that something is broken. */
@@ -66,6 +69,7 @@ export class RunMonitor {
   continueFrom(earlier: RunMonitor): void {
     this.#reported = earlier.#reported;
     this.#leader = earlier.#leader;
+    this.#announced = earlier.#announced;
     this.#violations = earlier.#violations;
     this.#commitIndex = earlier.#commitIndex;
   }
@@ -82,13 +86,24 @@ export class RunMonitor {
   /** Reports a change of leader. */
   followLeader(): void {
     if (!can(this.#run, 'raft')) return;
+    this.#announceLeader();
     const leader = leaderOf(this.#run.frame());
     const id = leader?.id ?? null;
     if (id !== this.#leader) {
       this.#leader = id;
-      this.#listener.announce('leader', leader ? this.#t().saysLeader(leader.id, leader.term) : this.#t().saysNoLeader);
       this.#listener.notify('leaderchange', { leader: id, term: leader?.term ?? 0 });
     }
+  }
+
+  /** A leader also appears without an election: when it resumes, or when the user goes back in time. */
+  #announceLeader(): void {
+    const frame = this.#run.frame();
+    const { id = 0, term = 0 } = currentLeader(frame) ?? {};
+    const { events: since, ...known } = this.#announced;
+    this.#announced = { id, term, events: frame.header.events };
+    if (id === known.id && term === known.term) return;
+    const isElected = id > 0 && this.#run.lastEvents({ since, server: id, kinds: ['becomeLeader'] }).length > 0;
+    this.#listener.announce('leader', id ? this.#t().saysLeader(id, term, isElected) : this.#t().saysNoLeader);
   }
 
   /** Whether the run has moved since `look()`. */

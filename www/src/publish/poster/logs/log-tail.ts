@@ -1,11 +1,11 @@
 // Asks the figure's own code which columns the logs of a poster leave out.
 
 import { serverNames } from '../../../i18n/named.js';
+import { newestServer } from '../../../model/cluster/newest.js';
 import { targetsOf } from '../../../model/figure/highlight.js';
 import { cellsOf } from '../../../model/logs/log-cells.js';
 import { capacity, extentOf, minCellPx, type Span } from '../../../panels/logs/axis.js';
 import { type Columns, fitsAllNames, headOf, revealedMarks } from '../../../panels/logs/columns.js';
-import { referenceOf } from '../../../panels/logs/log-conflicts.js';
 import { readLogs } from '../../../panels/logs/read.js';
 import { MIN_TAIL, startingAt, tailOf } from '../../../panels/logs/tail.js';
 import type { Scene } from '../view.js';
@@ -15,7 +15,7 @@ import { historyOf } from './log-content.js';
 export function figureColumns(scene: Scene, widthPx: number, lines: number, indexes?: Span): Columns | undefined {
   const { run, t, highlight, story } = scene;
   const { servers } = run.frame();
-  const reference = referenceOf(servers);
+  const reference = newestServer(servers);
   if (!reference) return undefined;
   const head = headOf(serverNames(servers.length, t), widthPx, false);
   const { first, last } = extentOf(servers);

@@ -1,15 +1,15 @@
 // The logs of a poster or a picture, aligned by index.
 
 import { serverNames } from '../../../i18n/named.js';
-import { type MemberStatus, readMembership } from '../../../model/cluster/membership.js';
-import { isOldLeader } from '../../../model/cluster/old-leaders.js';
+import { drawnServers, type MemberStatus, readMembership } from '../../../model/cluster/membership.js';
+import { isOldLeader, newestServer } from '../../../model/cluster/newest.js';
 import { hasServer, reveals, targetsOf } from '../../../model/figure/highlight.js';
-import { appearance, type FrameServer, isSpare, type LogWindow } from '../../../model/index.js';
+import { appearance, type FrameServer, type LogWindow } from '../../../model/index.js';
 import { isGivenEntry } from '../../../model/logs/given-logs.js';
 import { conflictOf, type Overwritten } from '../../../model/logs/log-cells.js';
 import type { Columns } from '../../../panels/logs/columns.js';
 import type { Commits } from '../../../panels/logs/commits.js';
-import { referenceOf } from '../../../panels/logs/log-conflicts.js';
+import type { LogHistory } from '../../../panels/logs/log-history.js';
 import { type SnapshotForm, snapshotForms } from '../../../panels/logs/snapshots.js';
 import { describeLogRow } from '../../../ui/describe-server.js';
 import { box, type Mark, n, path } from '../../../ui/graphics/marks.js';
@@ -75,6 +75,7 @@ interface Table {
   /** Of all servers, from 1 on. */
   logs: LogWindow[];
   commits: Commits;
+  history: LogHistory;
   /** The room for the names, and for the roles. */
   left: number;
   right: number;
@@ -98,9 +99,9 @@ export interface LogsBlock extends Block {
  */
 export function drawLogs(scene: Scene, width: number, hasRoles: boolean, isPlayable = false): LogsBlock {
   const { t, highlight, isPoster } = scene;
-  const { history, ...whole } = tableOf(scene, width, hasRoles);
+  const whole = tableOf(scene, width, hasRoles);
   const { table, columns } = isPoster && scene.inPost ? asInFigure(whole, width, isPlayable) : whole;
-  const { rows, logs, commits, compacted, longest } = table;
+  const { rows, logs, commits, history, compacted, longest } = table;
   const bands = bandsOf(table, columns, width - table.left - table.right);
   const first = columns[0]?.index ?? 1;
   const last = first + columns.length - 1;
@@ -195,7 +196,7 @@ function keyOf({ figure, scene }: Table, columns: Column[]): PostKeyItem[] {
 
 /** How much higher a poster's logs are than rows of one line with nothing below them. */
 export function extraHeightOfLogs(scene: Scene, width: number): number {
-  const rows = scene.run.frame().servers.filter((server) => !isSpare(server)).length;
+  const rows = drawnServers(scene.run.frame(), readMembership(scene.run)).length;
   return drawLogs({ ...scene, isPoster: true }, width, false).height - bandHeight(rows, 1);
 }
 
@@ -206,14 +207,14 @@ function tableOf(scene: Scene, width: number, hasRoles: boolean) {
   const { run, t, highlight, isPoster } = scene;
   const { history, commits } = historyOf(scene);
   const frame = run.frame();
-  const servers = frame.servers.filter((server) => !isSpare(server));
+  const membership = readMembership(run);
+  const servers = drawnServers(frame, membership);
   const names = fittedNames(serverNames(frame.header.servers, t), 12, MAX_NAME);
-  const members = readMembership(run).servers;
   const roleOf = (server: FrameServer) =>
     hasRoles
       ? describeLogRow(
           server,
-          { ...(members[server.id - 1] as MemberStatus), isOld: isOldLeader(server, frame) },
+          { ...(membership.servers[server.id - 1] as MemberStatus), isOld: isOldLeader(server, frame) },
           t,
           false,
         )
@@ -248,8 +249,8 @@ function tableOf(scene: Scene, width: number, hasRoles: boolean) {
     const cells = rows.flatMap((row) => row.cells.filter(({ entry }) => entry.index === index));
     return { index, cells, width: index === compacted ? compactedWidth : least };
   });
-  const table: Table = { scene, rows, logs, commits, left, right, compacted, longest };
-  return { table, columns, history };
+  const table: Table = { scene, rows, logs, commits, history, left, right, compacted, longest };
+  return { table, columns };
 }
 
 const posterLines = (rows: number): number => [3, 2].find((lines) => rows * rowHeight(lines) <= MAX_POSTER_ROWS) ?? 1;
@@ -381,11 +382,20 @@ function drawBand(table: Table, band: Band, isLast: boolean): Block {
   return { width: left + totalWidth(columns) + right, height: bandHeight(rows.length, lines), marks, alternative: '' };
 }
 
-function drawCell({ scene, logs, commits }: Table, cell: Cell, area: Area, lines: number, isVolatile: boolean): Mark[] {
+function drawCell(
+  { scene, logs, commits, history }: Table,
+  cell: Cell,
+  area: Area,
+  lines: number,
+  isVolatile: boolean,
+): Mark[] {
   const { entry } = cell;
   const inner = { x: area.x + 2, y: area.y + 2, width: area.width - 4, height: area.height - 4 };
-  const reference = logs[(referenceOf(scene.run.frame().servers)?.id ?? 0) - 1];
-  const isConflict = reference && !isGivenEntry(scene.story?.given, entry) && conflictOf(entry, { log: reference });
+  const reference = logs[(newestServer(scene.run.frame().servers)?.id ?? 0) - 1];
+  const isConflict =
+    reference &&
+    !isGivenEntry(scene.story?.given, entry) &&
+    conflictOf(entry, { log: reference }, () => history.isSuperseded(entry));
   const isCommitted = commits.isCommitted(entry, logs);
   const look = {
     ...tintOf(entry.term),

@@ -2,7 +2,7 @@
 
 import { serverNames } from '../../../i18n/named.js';
 import { type ClusterMembership, type MemberStatus, readMembership } from '../../../model/cluster/membership.js';
-import { isOldLeader } from '../../../model/cluster/old-leaders.js';
+import { isOldLeader } from '../../../model/cluster/newest.js';
 import { hasServer } from '../../../model/figure/highlight.js';
 import { appearance, type FrameServer } from '../../../model/index.js';
 import { findPartitionGroups } from '../../../panels/stage/facts.js';
@@ -43,8 +43,8 @@ const GAP = 2;
 export function drawRing(scene: Scene, width: number): Block {
   const { run, t, room, stageHeight } = scene;
   const frame = run.frame();
-  const groups = findPartitionGroups(frame);
   const membership = readMembership(run);
+  const groups = findPartitionGroups(frame, membership);
   const table = drawVoters(scene, membership, width);
   const plan = { width, groups, hasFooter: false };
   if (stageHeight) return drawOn(scene, layOut({ ...plan, height: stageHeight }), { width, membership, table }).block;

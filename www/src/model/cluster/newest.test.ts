@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { type FrameServer, ROLE, STATUS } from '../../engine/frame.js';
 import { Cluster } from '../../engine.js';
-import { isOldLeader } from './old-leaders.js';
+import { isOldLeader, newestServer } from './newest.js';
 
 const oldLeaders = (cluster: Cluster) =>
   cluster.frame().servers.flatMap((server) => (isOldLeader(server, cluster.frame()) ? server.id : []));
@@ -43,4 +44,18 @@ test('neither of two leaders of one term is old', async () => {
   cluster.advance(100);
   expect([1, 2].map((id) => cluster.inspect(id).role)).toEqual(['leader', 'leader']);
   expect(oldLeaders(cluster)).toEqual([]);
+});
+
+const long = { lastTerm: 2, lastIndex: 9 };
+const recent = { lastTerm: 3, lastIndex: 4 };
+const leaderIn = (term: number) => ({ role: ROLE.leader, term, lastTerm: 1, lastIndex: 1 });
+
+test.for([
+  ['the leader of the highest term', [leaderIn(4), leaderIn(5), recent]],
+  ['a leader, before its followers', [recent, leaderIn(3)]],
+  ['the later last term (§5.4.1)', [long, recent, recent]],
+  ['the longer log', [recent, { ...recent, lastIndex: 5 }]],
+  ['a crashed server, before an old leader', [leaderIn(2), { ...recent, status: STATUS.crashed }]],
+] as const)('the newest log is that of %s', ([, servers]) => {
+  expect(newestServer(servers.map((own, i) => ({ id: i + 1, ...own }) as FrameServer))?.id).toBe(2);
 });

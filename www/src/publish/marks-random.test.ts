@@ -1,0 +1,294 @@
+// In random runs, the marks of the page and of pictures claim only what the engine's events have shown.
+
+import assert from 'node:assert/strict';
+import { expect, test } from 'vitest';
+import { isMajority, keyOf, names, RunTruth } from '../../testing/run-truth.js';
+import { Random } from '../course/exercises/random.js';
+import { type Action, Cluster, type FrameServer, RaftError, type RuleName, type ServerView } from '../engine.js';
+import { en as t } from '../i18n/en/index.js';
+import { readMembership } from '../model/cluster/membership.js';
+import { newestServer } from '../model/cluster/newest.js';
+import { parseHighlight } from '../model/figure/highlight.js';
+import { cellsOf } from '../model/logs/log-cells.js';
+import { firstConflicts } from '../panels/logs/log-conflicts.js';
+import { LogHistory } from '../panels/logs/log-history.js';
+import { readLogs } from '../panels/logs/read.js';
+import { voterFacts } from '../panels/stage/voters/facts.js';
+import { voterGroups } from '../panels/stage/voters/room.js';
+import { WORDS } from '../panels/stage/voters/words.js';
+import { markersOf } from '../state/queries/marker-feed.js';
+import { QuorumFinder } from '../state/queries/quorum-finder.js';
+import { RunMonitor } from '../state/runs/run-monitor.js';
+import { hatching, PENDING } from './poster/logs/log-marks.js';
+import { drawLogs } from './poster/logs/logs.js';
+import { drawRing } from './poster/ring/ring.js';
+
+const MOVES = 14;
+const SPAN = { first: 1, count: 40 };
+
+interface Trial {
+  run: Cluster;
+  truth: RunTruth;
+  history: LogHistory;
+  off: RuleName | undefined;
+  /** Raft's guarantees hold. */
+  isSafe: boolean;
+  /** The kinds of mark that have been checked. */
+  seen: Set<string>;
+}
+
+const leads = ({ role, status }: ServerView) => role === 'leader' && status === 'up';
+
+/** The moves favour faults, and reach old leaders too. */
+function randomMove({ run, truth: { views, elections } }: Trial, random: Random, pauses: boolean): Action[] {
+  const ids = views.map(({ id }) => id);
+  const server = random.pick(ids);
+  const leader = views.some(leads) ? random.pick(views.filter(leads)).id : server;
+  const newest = elections.at(-1)?.leader ?? server;
+  const down = views.find(({ status }) => status !== 'up');
+  if (down && random.chance(0.4)) return [{ type: down.status === 'paused' ? 'resume' : 'restart', server: down.id }];
+  const side = ids.filter((id) => id === leader || random.chance(0.2));
+  const split: Action = { type: 'partition', groups: [side, ids.filter((id) => !side.includes(id))] };
+  const write: Action = { type: 'propose', server: leader, command: `x=${run.frame().header.step}` };
+  const voters = ids.filter((id) => id !== server).slice(-3);
+  const what = random.pick([{ addLearner: ids.length }, { addVoter: ids.length }, { remove: server }, { voters }]);
+  const change: Action = { type: 'changeMembership', server: leader, ...what };
+  return random.pick<Action[]>([
+    [write],
+    [change],
+    [split, write],
+    [split, write],
+    [split, change],
+    [{ type: 'heal' }],
+    [{ type: 'crash', server: newest }],
+    [{ type: 'snapshot', server: newest }],
+    [{ type: pauses ? 'pause' : 'timeout', server: pauses ? leader : server }],
+  ]);
+}
+
+function checkLogs({ run, truth, history, isSafe, off, seen }: Trial) {
+  history.update();
+  const reference = newestServer(run.frame().servers) as FrameServer;
+  const conflicts = firstConflicts(run, reference, history);
+  const state = readLogs({ run, t, history, reference, conflicts, highlight: [], given: undefined }, SPAN);
+  const latest = truth.elections.toSorted((a, b) => b.term - a.term)[0];
+  return state.rows.flatMap((row) => {
+    const entries = cellsOf(row, state.reference, SPAN).filter((cell) => cell.kind === 'entry');
+    for (const [i, entry] of (truth.logs[row.id - 1] ?? []).entries()) {
+      const { committed, conflict } = entries[i] ?? {};
+      const what = `entry ${keyOf(entry)} of S${row.id}`;
+      // Without a safety rule, a server can replace an entry below its commitIndex, and then takes the new one for committed.
+      const isCovered = ({ id, commitIndex }: ServerView) =>
+        entry.index <= commitIndex && truth.logs[id - 1]?.map(keyOf).includes(keyOf(entry));
+      assert.equal(
+        committed,
+        truth.committed.has(keyOf(entry)) || (!isSafe && truth.views.some(isCovered)),
+        `${what} is solid`,
+      );
+      if (conflict) seen.add(conflict.kind);
+      const theirs = truth.logs[reference.id - 1]?.find(({ index }) => index === entry.index);
+      if (theirs) assert.equal(Boolean(conflict), theirs.term !== entry.term, `${what} differs`);
+      if (!isSafe) continue;
+      if (committed || entry.term === latest?.term) assert(!conflict, `${what} is hatched`);
+      if (truth.isDoomed(entry)) assert(conflict, `${what} is doomed, and not hatched`);
+    }
+    if (isSafe) assert.equal(row.firstConflict, entries.find(({ conflict }) => conflict)?.first ?? null, 'a fold');
+    if (row.badge === 'oldLeader') {
+      seen.add('old leader');
+      assert(Number(latest?.term) > Number(truth.views[row.id - 1]?.currentTerm), 'old leader');
+    }
+    for (const [index, { entry, was }] of row.overwritten) {
+      seen.add(was === 'uncommitted' ? 'overwritten' : 'red');
+      const lost = truth.truncated.get(`${row.id} ${index}`);
+      const isBack = lost && truth.logs[row.id - 1]?.map(keyOf).includes(keyOf(lost.entry));
+      if (isBack) continue;
+      assert.equal(entry.term, lost?.entry.term, 'the overwritten entry');
+      if (!off || !lost?.byOldLeader) assert.equal(was !== 'uncommitted', !isSafe && lost?.wasCommitted, 'red');
+    }
+    return entries;
+  });
+}
+
+function checkMembership({ run, truth, seen }: Trial): void {
+  const possible = truth.configurations.filter((one) => !truth.isDoomed(one));
+  const open = possible.slice(possible.findLastIndex((one) => truth.isCommittedAt(one)));
+  for (const [i, { exit, member, behind }] of readMembership(run).servers.entries()) {
+    const id = i + 1;
+    const what = `S${id} is ${member}, ${exit}`;
+    const own = (truth.views[i] as ServerView).configuration;
+    const added = possible.find((one) => names(one, id));
+    const removals = open.filter((one) => added && one.index > added.index && !names(one, id));
+    const holders = ({ index, term }: (typeof open)[number]) =>
+      truth.logs.flatMap((log, at) => (log.some((one) => one.index === index && one.term === term) ? at + 1 : []));
+    seen.add(String(exit ?? member));
+    if (exit) assert(removals.length > 0, what);
+    if (exit === 'removed')
+      assert(
+        removals.some((one) => truth.isCommittedAt(one) || isMajority(one, holders(one))),
+        what,
+      );
+    if (member === 'outsider')
+      assert(
+        open.some((one) => !names(one, id)),
+        what,
+      );
+    if (added?.index === 0 && removals.length === open.length) assert.equal(exit, 'removed', what);
+    if (member === 'learner')
+      assert(
+        [own, ...open].some(({ learners }) => learners.includes(id)),
+        what,
+      );
+    if (behind === 0) continue;
+    const [leader] = truth.views.filter(leads).sort((a, b) => b.currentTerm - a.currentTerm);
+    assert.equal(behind, run.log(Number(leader?.id)).lastIndex - run.log(id).lastIndex, `${what}, behind`);
+  }
+}
+
+/** Returns what a picture must say. */
+function checkVoterTable({ run, truth, off, seen }: Trial): string[] {
+  const frame = run.frame();
+  const membership = readMembership(run);
+  const { groups } = voterFacts(run, membership, voterGroups(frame, membership, true));
+  return groups.flat().flatMap(({ owners, of, voters, counts, counted, needed }) => {
+    const views = truth.views.filter(({ id }) => owners.includes(id));
+    for (const { configuration } of views)
+      assert.deepEqual(voters, of === 'old' ? configuration.votersOutgoing : configuration.voters, 'voters');
+    if (off !== 'majority') assert.equal(needed, Math.floor(voters.length / 2) + 1, 'needed');
+    const [owner] = views;
+    if (!counts || !owner) return [];
+    seen.add(`${counts} ${of}`);
+    const isCounted = ({ id, status, currentTerm }: ServerView) =>
+      owner.role === 'leader'
+        ? status === 'up' && currentTerm <= owner.currentTerm && (id === owner.id || !frame.cut(owner.id, id))
+        : truth.votes.get(owner.id)?.includes(id);
+    const expected = voters.filter((id) => isCounted(truth.views[id - 1] as ServerView));
+    assert.deepEqual(counted, expected, `the ${counts} of S${owner.id}`);
+    return WORDS.en[counts](expected.length, needed)[0] ?? [];
+  });
+}
+
+function checkBadges({ run, truth, isSafe, seen }: Trial, finder: QuorumFinder) {
+  const { election, commit } = finder.find(run, run.frame(), markersOf(run));
+  const { step: _, ...last } = truth.elections.at(-1) ?? {};
+  assert.deepEqual(election ?? {}, last, 'who elected');
+  const quorum = truth.quorums.get(`${commit?.leader} ${commit?.index}`);
+  if (commit && isSafe) {
+    seen.add('quorum');
+    assert.deepEqual(commit.servers, quorum?.servers, `${commit.servers} counted, and not ${quorum?.servers}`);
+    assert(quorum && isMajority(quorum.members, commit.servers), 'those who counted are a majority');
+  }
+  return { election, commit };
+}
+
+function checkAnnouncement({ run, truth, seen }: Trial, text: string): void {
+  const [, id, verb, term] = /Server (\d) (\w+) leader in term (\d+)/.exec(text) ?? [];
+  const [, index] = /Entry (\d+) is committed/.exec(text) ?? [];
+  if (index)
+    assert(
+      [...truth.committed.values()].some((one) => one.index === Number(index)),
+      text,
+    );
+  if (text === t.saysNoLeader)
+    assert(
+      truth.views.filter(leads).every((one) => truth.elections.some(({ term }) => term > one.currentTerm)),
+      text,
+    );
+  if (!id) return;
+  seen.add(`${verb} leader`);
+  const election = truth.elections.findLast((one) => one.leader === Number(id) && one.term === Number(term));
+  assert(election && leads(truth.views[Number(id) - 1] as ServerView), text);
+  assert(!truth.logs.flat().some((entry) => entry.term > Number(term)), `${text} It is an old leader.`);
+  assert.equal(verb === 'became', election.step === run.frame().header.step, text);
+}
+
+/** A picture has the marks that were checked for the page. */
+function checkPicture(trial: Trial, finder: QuorumFinder): void {
+  const scene = { run: trial.run, t, story: null, highlight: parseHighlight('configuration, quorums') };
+  const entries = checkLogs(trial);
+  const { strokeOpacity } = hatching({ x: 0, y: 0, width: 0, height: 0 });
+  const drawn = drawLogs(scene, 4000, false).marks.flatMap((mark) =>
+    mark.strokeOpacity === strokeOpacity ? 'hatched' : mark.fillOpacity === PENDING.fillOpacity ? 'dashed' : [],
+  );
+  const expected = entries.flatMap(({ committed, conflict }) => [!committed && 'dashed', conflict && 'hatched']);
+  assert.deepEqual(drawn, expected.filter(Boolean), "a picture's entries");
+  const { alternative } = drawRing(scene, 400);
+  const having = (word: string) =>
+    [...alternative.matchAll(/S(\d), [a-z][^.]*/g)].flatMap(([text, id]) => (text.includes(word) ? Number(id) : []));
+  for (const text of checkVoterTable(trial)) assert(alternative.includes(text), `${alternative} lacks ${text}`);
+  const { election, commit } = checkBadges(trial, finder);
+  assert.deepEqual([having('elected'), having('counted for')], [election?.servers ?? [], commit?.servers ?? []]);
+  const { servers } = readMembership(trial.run);
+  for (const word of ['leaving', 'removed'])
+    assert.deepEqual(
+      having(word),
+      servers.flatMap(({ exit }, i) => (exit === word ? i + 1 : [])),
+    );
+}
+
+async function checkRun(seed: number, seen: Set<string>, off?: RuleName): Promise<void> {
+  const random = new Random(seed);
+  const [isPaper, isSlow] = [seed % 3 > 0, seed % 5 === 0];
+  const rules = { ...(isPaper && { preVote: false, checkQuorum: false }), ...(off && { [off]: false }) };
+  using run = await Cluster.create({ servers: random.between(3, 5), spares: 1, seed, rules });
+  const truth = new RunTruth(run);
+  const trial = { run, truth, history: new LogHistory(run), off, isSafe: !off || off === 'noOp', seen };
+  const monitor = new RunMonitor(run, () => t, { notify() {}, announce: (_, text) => checkAnnouncement(trial, text) });
+  const finder = new QuorumFinder();
+  const check = () => {
+    if (!truth.update()) return;
+    monitor.look();
+    checkLogs(trial);
+    if (trial.isSafe) checkMembership(trial);
+    checkVoterTable(trial);
+    checkBadges(trial, finder);
+  };
+  const act = (action: Action) => {
+    try {
+      run.act(action);
+    } catch (error) {
+      // The engine refuses an action that does not fit the server's state.
+      if (!(error instanceof RaftError) || error.code === 'internal') throw error;
+    }
+    check();
+  };
+  try {
+    if (isSlow) for (const { id } of truth.views) act({ type: 'setDiskLatency', server: id, ms: 8 * id });
+    for (let move = 0; move <= MOVES; move++) {
+      if (move > 0) randomMove(trial, random, isSlow).forEach(act);
+      const untilMs = run.frame().header.timeMs + (move > 0 ? random.pick([10, 60, 350, 350]) : 350);
+      while (run.frame().header.timeMs < untilMs && run.step()) check();
+      if (move % 7 === 6) checkPicture(trial, finder);
+    }
+  } catch (cause) {
+    throw new Error(`seed ${seed}, step ${run.frame().header.step}: ${cause}`, { cause });
+  }
+}
+
+async function checkRuns(first: number, count: number, off?: RuleName): Promise<string[]> {
+  const seen = new Set<string>();
+  for (let seed = first; seed < first + count; seed++) await checkRun(seed, seen, off);
+  return [...seen];
+}
+
+const USUAL = ['differs', 'overwritten', 'old leader', 'quorum', 'became leader', 'votes all', 'reach all'];
+const RARE = ['superseded', 'leaving', 'removed', 'learner', 'reach old', 'is leader'];
+
+test('a sample of runs', async () => {
+  await expect(checkRuns(1, 4)).resolves.toEqual(expect.arrayContaining(['quorum', 'became leader', 'votes all']));
+});
+
+test.for(Array.from({ length: 15 }, (_, i) => 1 + 20 * i))('20 runs from seed %i', { tags: 'full' }, async (first) => {
+  await expect(checkRuns(first, 20)).resolves.toEqual(expect.arrayContaining(first === 1 ? RARE : USUAL));
+});
+
+test.for([
+  'noOp',
+  'majority',
+  'electionRestriction',
+  'commitCurrentTermOnly',
+  'consistencyCheck',
+  'persistLog',
+  'jointConsensus',
+] as const)('without the rule %s', { tags: 'full' }, async (rule) => {
+  await expect(checkRuns(1, 6, rule)).resolves.toContain(rule === 'electionRestriction' ? 'red' : 'became leader');
+});
