@@ -15,6 +15,7 @@ export const RELEASES = [
   '53a2d8c0',
   '1a5f9a50',
   'd17e570c',
+  '9632b105',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 

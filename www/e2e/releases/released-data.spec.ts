@@ -245,6 +245,10 @@ test.for([
   ['d17e570c', 'edited'],
   ['d17e570c', 'replaced'],
   ['d17e570c', 'named'],
+  ['9632b105', 'made'],
+  ['9632b105', 'edited'],
+  ['9632b105', 'replaced'],
+  ['9632b105', 'named'],
 ] as const)('a run that %s put in a post has its captions at their steps: as %s', async ([release, state]) => {
   const { address, moments } = JSON.parse(fixture(release, 'embed-page.json'))[state];
   const { page, problems } = await site.visit(address);

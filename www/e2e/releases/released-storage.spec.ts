@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { RELEASES } from '../../testing/examples.js';
-import { ready } from '../support/element.js';
+import { openPanel, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { saved } from '../support/saving.js';
 import { shownMoments, shownRun } from './released-shown.js';
@@ -14,6 +14,11 @@ const site = useSite();
 const EMBED = 'embed-builder.html';
 
 const shownText = async (page: Page) => (await page.locator('.cm-line').allTextContents()).join('\n');
+
+async function openRecentRuns(page: Page): Promise<void> {
+  await ready(page);
+  await page.getByRole('combobox', { name: 'Cluster or experiment' }).selectOption({ label: 'Recent runs…' });
+}
 
 /** Each list has two rows. */
 async function chooseRow(page: Page, hasText: string): Promise<void> {
@@ -35,8 +40,7 @@ describe.each(RELEASES.slice(10))('the browser storage of %s', (release) => {
     ['3 servers', runs[1]],
   ] as const)('the listed run of %s replays to its hash', async ([name, run]) => {
     const { page, problems } = await visitWithStorage(site, release, '#sandbox');
-    await ready(page);
-    await page.getByRole('combobox', { name: 'Cluster or experiment' }).selectOption({ label: 'Recent runs…' });
+    await openRecentRuns(page);
     await chooseRow(page, name);
     await expect.poll(() => shownRun(page)).toEqual(run);
     expect(problems).toEqual([]);
@@ -83,6 +87,37 @@ describe.each(RELEASES.slice(10))('the browser storage of %s', (release) => {
     await expect
       .poll(() => page.getByRole('textbox', { name: 'Paste this' }).inputValue())
       .toContain('src="/notes/raft/');
+    expect(problems).toEqual([]);
+  });
+});
+
+describe.each(RELEASES.slice(11))('the keys and drafts of the runs of %s', (release) => {
+  const { databases, expected } = storageOf(release);
+
+  test('a run with a key of the form FIRST#ID opens, and its next action replaces its record', async () => {
+    const store = databases.flatMap(({ stores }) => stores).find(({ name }) => name === 'runs');
+    expect(store?.records.map(({ key }) => key)).toEqual(Array(2).fill(expect.stringMatching(/^[^#]+#[^#]+$/)));
+
+    const { page, problems } = await visitWithStorage(site, release, '#sandbox');
+    await openRecentRuns(page);
+    await chooseRow(page, '3 servers · 2 actions');
+    await expect.poll(() => shownRun(page)).toEqual(expected.runs[1]);
+    await page.getByRole('button', { name: 'Write', exact: true }).click();
+    await openRecentRuns(page);
+    await chooseRow(page, '3 servers · 3 actions');
+    expect(problems).toEqual([]);
+  });
+
+  test("the Author tab's draft returns with its run", async () => {
+    const { page, problems } = await visitWithStorage(site, release, '#sandbox');
+    await openRecentRuns(page);
+    await chooseRow(page, '5 servers');
+    await expect.poll(() => shownRun(page)).toEqual(expected.runs[0]);
+    await openPanel(await ready(page), 'author');
+    const fields = page.locator('.panel.author textarea');
+    await expect
+      .poll(() => fields.evaluateAll((all: HTMLTextAreaElement[]) => all.map(({ value }) => value)))
+      .toContain(expected.draft);
     expect(problems).toEqual([]);
   });
 });

@@ -25,6 +25,8 @@ interface StorageFixture extends Contents {
   expected: {
     /** Oldest first. */
     runs: { step: number; branches: number; traceHash: string }[];
+    /** A caption in the Author tab's draft of the first run. The fixture of 0.1.10 has none. */
+    draft?: string;
     text: string;
     /** A post of the last run. All of its captions but `typed` are generated. */
     post: { title: string; typed: string; address: string; moments: [step: number, text: string][] };
