@@ -124,6 +124,11 @@ export class Preview {
       void this.#element?.goTo(this.loaded.lineMoments[line - 1] ?? this.loaded.opening);
   }
 
+  showOpening(): void {
+    this.#line = 0;
+    if (this.loaded) void this.#element?.goTo(this.loaded.opening);
+  }
+
   showCaption(caption: Caption): void {
     if (this.status === 'loading') this.#caption = caption;
     const number = numberOf(caption, this.loaded);

@@ -2,6 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { Cluster } from '../../src/engine.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { faults } from '../support/axe.js';
 import { useSite, type Visit } from '../support/harness.js';
@@ -68,6 +69,32 @@ test('a GIF marks the commands that its logs have no room for', async () => {
   const texts = await watchTexts(page);
   await saved(button(page, 'gif'));
   await expect(texts()).resolves.toContain('…');
+});
+
+test('the frames of a film have hatched and pale entries', async () => {
+  const { page } = await builder({ script: 'servers 3\nelect S1\nisolate S1\nwrite x = 1\nelect S2\n> Two.' });
+  const figure = page.locator('raft-playground:not(.loading)');
+  await figure.locator('.entry.conflict').waitFor();
+  const svg = await figure.evaluate((node: RaftPlayground) => node.poster());
+  expect(svg).toMatch(/d="(M[\d. ]+L[\d. ]+){4,}"/);
+  const colours = await figure
+    .locator('.entry.term-1')
+    .evaluateAll((all) => all.map((one) => getComputedStyle(one).backgroundColor));
+  expect(new Set(colours).size).toBe(2);
+});
+
+test('the film of a run that went on ends on its last caption', async () => {
+  using run = await Cluster.create({ servers: 3, seed: 4 });
+  run.advance(400);
+  run.crash(2);
+  run.advance(600);
+  const { page } = await site.visit(`embed-builder.html${await run.link()}&caption=410ms+Crashed.`);
+  await page.locator('[name="tab"][value="film"]').check();
+  const texts = await watchTexts(page);
+  await saved(button(page, 'gif'));
+  const painted = (await texts()).join();
+  expect(painted).toContain('Crashed.');
+  expect(painted).not.toContain('Earlier');
 });
 
 test('a GIF plays from start to end, holds its captions, and is the same each time', { tags: 'quick' }, async () => {

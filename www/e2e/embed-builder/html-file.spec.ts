@@ -365,3 +365,13 @@ test.for(['', 'light/'])('the packer follows every import in dist/%s', async (fo
   };
   expect([...imports.keys()].filter(isInCycle)).toEqual([]);
 });
+
+test('the page says where a text opens, and shows it', async () => {
+  const page = await builder({ script: TEXT });
+  const figure = await ready(page);
+  await page.locator('.cm-line').last().click();
+  await caption(figure, 'Written.');
+  await button(page, 'Opens at caption 1').click();
+  await caption(figure, 'Elected.');
+  await expect(download(page)).resolves.toContain('<span class="raft-caption">Elected.');
+});

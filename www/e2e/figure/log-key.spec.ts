@@ -2,77 +2,45 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { bakeStandalone } from '../../src/publish/bake/standalone.js';
-import { record } from '../../src/publish/markdown/recorder.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { faultsIn } from '../support/axe.js';
-import { useSite, type VisitOptions } from '../support/harness.js';
+import { openPost, SCRIPT } from '../support/baked-post.js';
+import { useSite } from '../support/harness.js';
 
 const site = useSite();
 
-const SCRIPT = '<script type="module" src="raft-playground.js"></script>';
 const LED = 'show ring logs caption\nservers 3\nelect S1';
 const WRITES = Array.from({ length: 10 }, (_, i) => `write x = ${i}`).join('\n');
 const WRITTEN = `start 1\n${LED}\nwrite x = 1\nwait 200ms\n> Written.\nwait 60s\n> Later.`;
-const KEY = ['1term', 'known committed up to here', 'no-op: a new leader’s empty entry'];
+const KEY = ['1term', 'known committed to here', 'no-op: a new leader’s empty entry'];
 
-/** A page with the baked figure. Without its script, it keeps the poster. */
-async function open(text: string, width: number, script = SCRIPT, options: VisitOptions = {}): Promise<Page> {
-  const { attributes, recording } = await record(text);
-  const { html, styles } = await bakeStandalone(attributes, async () => recording, {});
-  const { page } = await site.visit('about:blank', { viewport: { width, height: 800 }, ...options });
-  const body = `<!doctype html><meta charset="utf-8">${script}<style>${styles} body { margin: 0 }</style>${html}`;
-  await page.route(`${site.url}post.html`, (route) => route.fulfill({ contentType: 'text/html', body }));
-  await page.goto(`${site.url}post.html`);
-  return page;
-}
-
+const open = (text: string, width: number, script = SCRIPT) => openPost(site, text, width, script);
 const shown = (page: Page, selector: string) => () => page.locator(`${selector}:visible`).allTextContents();
-const heading = (page: Page) => page.getByRole('button', { name: 'Logs', exact: true });
 const rowHeight = async (page: Page) => (await page.locator('.log-cell').first().boundingBox())?.height;
 
 test('with spare room, the key is below the logs, and the heading is plain text', async () => {
   const page = await open(WRITTEN, 680);
   await expect.poll(shown(page, '.log-key')).toEqual(KEY);
   await expect.poll(shown(page, 'span.log-heading')).toEqual(['Logs']);
-  await expect.poll(() => rowHeight(page)).toBe(30);
+  await expect.poll(() => rowHeight(page)).toBe(32);
 });
 
-test('on a phone the rows keep their height, and the heading opens the key by touch and keyboard', async () => {
-  const page = await open(WRITTEN, 336, SCRIPT, { hasTouch: true });
-  const key = shown(page, '.log-key');
-  await heading(page).waitFor();
-  await expect.poll(key).toEqual([]);
-  await expect.poll(() => rowHeight(page)).toBe(28);
-  await heading(page).tap();
-  await expect.poll(key).toEqual(KEY);
+test('on a phone, the key has one line', async () => {
+  const page = await open(WRITTEN, 336);
+  await expect.poll(() => rowHeight(page)).toBe(23);
+  await expect.poll(async () => (await page.locator('.log-legend').boundingBox())?.height).toBe(16);
   await expect(faultsIn(page.locator('.log-view'))).resolves.toEqual([]);
-  for (const [press, isOpen] of [
-    ['Escape', false],
-    ['Enter', true],
-    ['Space', false],
-    ['Space', true],
-    ['Tab', false],
-  ] as const) {
-    await page.keyboard.press(press);
-    await expect.poll(key).toEqual(isOpen ? KEY : []);
-    await expect.poll(() => heading(page).getAttribute('aria-expanded')).toBe(String(isOpen));
-  }
+  const svg = await page.locator('raft-playground').evaluate((node: RaftPlayground) => node.poster());
+  expect(KEY.slice(1).map((text) => svg.includes(text))).toEqual([true, false]);
 });
 
-test('in a figure without controls, a click that opens or closes the key does not pause', async () => {
-  const page = await open(`controls none\n${WRITTEN}`, 336);
-  const figure = page.locator('raft-playground');
-  const isPlaying = () => figure.evaluate((node: RaftPlayground) => node.playing);
-  await heading(page).waitFor();
-  await figure.evaluate((node: RaftPlayground) => node.play());
-  await expect.poll(isPlaying).toBe(true);
-  await heading(page).click();
-  await page.locator('.log-key-popup').waitFor();
-  await expect(isPlaying()).resolves.toBe(true);
-  await page.locator('.log-key-popup').click();
-  await expect.poll(shown(page, '.log-key')).toEqual([]);
-  await expect(isPlaying()).resolves.toBe(true);
+test.for([
+  ['write x = 1\nwrite x = 2\nsnapshot S1', ['term', 'commit', 'noop']],
+  [WRITES, ['term', 'commit']],
+  ['change S1 S2 S4', ['joint', 'term', 'commit', 'noop']],
+] as const)('the key explains the texts that are shown (%#)', async ([lines, keys]) => {
+  const page = await open(`start 1\n${LED}\n${lines}\nwait 200ms\n> Look.`, 680);
+  await expect.poll(() => page.locator('.log-key').evaluateAll((all) => all.map((one) => one.dataset.key))).toEqual(keys);
 });
 
 test.each([
@@ -83,7 +51,6 @@ test.each([
   const text = `start 1\n${lines}\n> Look.`;
   const figure = await open(text, width);
   await expect.poll(() => figure.locator('.log-view .index').first().textContent()).toBe(String(first));
-  await expect.poll(() => figure.locator('.log-view').getAttribute('data-lines')).toBe('1');
   const commands = await shown(figure, '.entry-text')();
   const key = (await shown(figure, '.log-key')()).join('');
   const omissions = await figure.locator('.log-omitted').count();
@@ -93,14 +60,14 @@ test.each([
   expect(texts[0]).toBe('Logs');
   expect(texts.filter((one) => /^(x=\d|no-op)$/.test(one))).toEqual(commands);
   expect(texts.filter((one) => one === '…')).toHaveLength(omissions);
-  await expect.poll(async () => (await shown(poster, '.raft-key text')()).join('')).toBe(key);
+  expect(texts.join('').slice(-key.length)).toBe(key);
 });
 
 test('poster() has the heading and the key', async () => {
   const page = await open(WRITTEN, 680);
   await expect.poll(shown(page, '.log-key')).toEqual(KEY);
   const svg = await page.locator('raft-playground').evaluate((node: RaftPlayground) => node.poster());
-  for (const text of ['>Logs<', '>known committed up to here<']) expect(svg).toContain(text);
+  for (const text of ['>Logs<', '>known committed to here<']) expect(svg).toContain(text);
 });
 
 test.each([

@@ -163,7 +163,7 @@ function checkVoterTable({ run, truth, off, seen }: Trial): string[] {
         : truth.votes.get(owner.id)?.includes(id);
     const expected = voters.filter((id) => isCounted(truth.views[id - 1] as ServerView));
     assert.deepEqual(counted, expected, `the ${counts} of S${owner.id}`);
-    return WORDS.en[counts](expected.length, needed)[0] ?? [];
+    return WORDS.en[counts](expected.length, needed, voters.length)[0] ?? [];
   });
 }
 

@@ -25,7 +25,7 @@ const ALLOWED: Record<string, string[]> = {
   'challenge.css': ['.check-status.moment', '.view'],
   'drawings.css': ['.drawing-slot', '.drawing', '.view', '&'],
   'lesson.css': ['.modified', '.view', '.views'],
-  'logs.css': ['.overwritten', '.entry.blank', '.view'],
+  'logs.css': ['.overwritten', '.entry.blank', '.entry', '.view'],
 };
 
 /** The tag and classes of each element that carries `:has()`. */

@@ -62,7 +62,7 @@ export async function exportFilm(figure: Figure, options: FilmOptions): Promise<
       signal.throwIfAborted();
     }
 
-    const places = placesOf(story, speed, frameMs);
+    const places = placesOf(story, speed, frameMs, offscreen.endIn(story));
     let durationMs = 0;
     let shown: string[] = [];
     for (const [i, place] of places.entries()) {

@@ -1,7 +1,7 @@
 // A copy of the figure outside the viewport. It never plays: it is moved from place to place and drawn.
 
 import { captureDrawing, type FigureViews, waitForLayout } from '../../../src/element/shell/figure-export.js';
-import type { Story } from '../../../src/model/figure/story.js';
+import { endOf, type Story } from '../../../src/model/figure/story.js';
 import type { RaftPlayground } from '../../../src/raft-playground.js';
 import { errorText } from '../../../src/state/failure.js';
 import type { Store } from '../../../src/state/store.js';
@@ -77,6 +77,19 @@ export class OffscreenFigure {
     store.set({ still: false });
     await this.#fitTexts(story);
     return story;
+  }
+
+  /**
+   * Where the film ends. A captioned run goes on until its author paused it, so it ends on its last caption, unless the
+   * author acted after that.
+   */
+  endIn(story: Story): number {
+    const [last, end] = [story.stops.at(-1), endOf(story)];
+    if (!last || !this.#keepsCaptions) return end.at;
+    const actions = this.store.run?.at(end.step).lastEvents({ kinds: ['acted'], limit: 9 }) ?? [];
+    return actions.some(({ kind, data, step }) => step > last.step && kind === 'acted' && data.type !== 'note')
+      ? end.at
+      : last.at;
   }
 
   /** What the figure shows at a place of its story. */

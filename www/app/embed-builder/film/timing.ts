@@ -21,8 +21,7 @@ export interface Place {
 }
 
 /** The start, every stop, the end, and evenly spaced places between them. `speed` is in units of the axis per millisecond. */
-export function placesOf(story: Story, speed: number, frameMs: number): Place[] {
-  const end = endOf(story).at;
+export function placesOf(story: Story, speed: number, frameMs: number, end = endOf(story).at): Place[] {
   const places: Place[] = [];
   let from = 0;
   for (const to of new Set([0, ...story.stops.map(({ at }) => at), end])) {

@@ -5,6 +5,9 @@ import type { FileProblem } from './format.js';
 
 const en = {
   download: 'Download as one HTML file',
+  /** `moment` is a caption's number, or a time such as `300ms`. */
+  opensAt: (moment: string): string => `Opens at ${Number(moment) ? `caption ${moment}` : moment.replace('ms', ' ms')}`,
+  aboutOpening: 'Show what readers see first. A line such as “rest 2” chooses another caption.',
   waiting: 'Waiting for the preview…',
   noFigure: 'There is no figure to download yet.',
   hasError: (message: string): string => `The figure cannot be downloaded: ${message}`,
@@ -62,6 +65,8 @@ export type Strings = typeof en;
 
 const zh: Strings = {
   download: '下载为单个 HTML 文件',
+  opensAt: (moment) => `打开时停在${Number(moment) ? `第 ${moment} 条说明` : ` ${moment.replace('ms', ' ms')}`}`,
+  aboutOpening: '查看读者最先看到的画面。加一行“rest 2”，可改为停在第 2 条说明。',
   waiting: '正在等待预览…',
   noFigure: '还没有可下载的交互图。',
   hasError: (message) => `无法下载：${message}`,

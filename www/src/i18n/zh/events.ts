@@ -46,7 +46,7 @@ export function chineseMessage(message: MessageData): string {
 
 /** Why a commit, a read or a leadership transfer is waiting at a server. */
 export const chineseBlock = {
-  commit: (server: number, block: CommitBlock, isOld: boolean): string => {
+  commit: (server: number, block: CommitBlock, isOld = false): string => {
     const missing = block.missing.map((id) => `S${id}`).join('、');
     return `${blocked(`S${server}`, block, isOld)}${missing === '' ? '' : `；${missing} 尚未确认`}`;
   },

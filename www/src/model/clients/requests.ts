@@ -1,7 +1,7 @@
 // What the clients of a run have asked last.
 
 import type { Run, RunState } from '../../engine/run.js';
-import type { OperationView, ViolationView } from '../index.js';
+import type { EventView, OperationView, ViolationView } from '../index.js';
 import type { ClientFact } from '../stage-facts.js';
 import { isStale } from './stale-reads.js';
 
@@ -32,16 +32,20 @@ export function latestRequests(
   return [...clients.values()];
 }
 
-/** Whether the server has reached the term of a leader that was elected after its answer. The evidence of a fault never expires. */
-export function isExpired(run: Run, { operation: { returnedMs }, server, stale }: ClientFact): boolean {
+/**
+ * Whether the server has crashed since its answer, or has reached the term of a leader that was elected after it. The evidence
+ * of a fault never expires.
+ */
+export function isExpired(run: Run, { operation: { returnedMs, outcome }, server, stale }: ClientFact): boolean {
   if (returnedMs === null || !server || stale) return false;
   const term = run.frame().servers[server - 1]?.term ?? 0;
   // A recording keeps the elections that were won, but not every change of term.
+  const isOver = ({ kind, data, timeMs, server: id }: EventView) =>
+    kind === 'becomeLeader'
+      ? timeMs > returnedMs && data.term <= term
+      : id === server && (timeMs > returnedMs || (timeMs === returnedMs && outcome !== 'unknown'));
   return (
-    run
-      .lastEvents({ kinds: ['becomeLeader'], limit: WINDOW })
-      .some((win) => win.kind === 'becomeLeader' && win.timeMs > returnedMs && win.data.term <= term) &&
-    run.violations().length === 0
+    run.lastEvents({ kinds: ['becomeLeader', 'crashed'], limit: WINDOW }).some(isOver) && run.violations().length === 0
   );
 }
 

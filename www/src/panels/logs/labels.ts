@@ -1,4 +1,4 @@
-import type { Run } from '../../engine/run.js';
+import type { RunState } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import {
   type Configuration,
@@ -19,7 +19,7 @@ export interface EntryDescription {
 
 /** Describes the entries of a window, by index. An entry that is among `serials` also says its client and serial number. */
 export function describeWindow(
-  run: Run,
+  run: RunState,
   { server, entries }: LogWindow,
   t: CoreStrings,
   serials: ServerDetails['serials'] = [],
@@ -111,3 +111,6 @@ export function shortened(label: string, fits: (text: string) => boolean): strin
   }
   return longest;
 }
+
+/** A command before its sign, the sign, and the rest. The line through it leaves out the sign, which it would hide. */
+export const struckParts = (text: string): string[] => /^(.*?)([=+−]+)(.*)$/.exec(text)?.slice(1) ?? [text];

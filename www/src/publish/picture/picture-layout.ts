@@ -86,7 +86,9 @@ function viewsOf(scene: Scene, figure: FigureOptions): Arrangement {
       const rest = room - VIEW_GAP - left.width;
       if (canShare(drawSide, rest, room)) {
         const beside = row([left, drawSide(rest)], VIEW_GAP);
-        if (beside.height < top.height) top = beside;
+        // The logs and their key fill the ring's height. Panels and compared runs are arranged by their texts, so they get no key.
+        const filled = scene.isPanel || figure.compare ? beside : row([left, drawSide(rest, beside.height)], VIEW_GAP);
+        if (beside.height < top.height) top = filled.height === beside.height ? filled : beside;
       }
     }
     const below = Object.values(others).flatMap((painters) => painters.map((paint) => paint(room)));

@@ -10,10 +10,10 @@ import { type Geometry, lineHeight } from '../../panels/stage/geometry/geometry.
 import { between } from '../../panels/stage/geometry/walls.js';
 import { type Box, distanceTo, IMPORTANCE, type Spot } from '../../panels/stage/labels/placement.js';
 import { type Measure, MIN_FONT, outsideRing } from '../../panels/stage/labels/spots.js';
-import { clientNames, clientSpots, MARGIN } from '../../panels/stage/marks/client-mark.js';
+import { answerInPost, cardSpots, clientNames, clientSpots, MARGIN } from '../../panels/stage/marks/client-mark.js';
 import { box, path } from '../../ui/graphics/marks.js';
 import { measure } from '../../ui/graphics/text.js';
-import { answerText, requestText, shorten } from '../../ui/request-text.js';
+import { requestText, shorten } from '../../ui/request-text.js';
 import { sentences } from './alternative.js';
 import { type Block, chip, column } from './blocks.js';
 import { LIGHT } from './colours.js';
@@ -66,7 +66,7 @@ export function clientLabels(scene: Scene, geometry: Geometry, taken: Box[]): (R
     .map((fact) => {
       const { operation, server } = fact;
       const name = shorten(operation.client);
-      const names = clientNames(name, scene.room ? t.figure.client : '');
+      const names = clientNames(name, t.figure.client);
       const texts = textsOf(fact, t);
       const target = geometry.places.get(server ?? 0);
       // A label would hide the line to its server.
@@ -74,9 +74,9 @@ export function clientLabels(scene: Scene, geometry: Geometry, taken: Box[]): (R
         !target ||
         [0.3, 0.45, 0.6].every((part) => taken.every((other) => distanceTo(other, between(from, target, part)) > 0));
       const spots = () =>
-        [...clientSpots(server, names, texts, MIN_FONT, { geometry, measure: measureName })].filter(
-          (spot) => spot && isInSight(spot),
-        );
+        [cardSpots, clientSpots]
+          .flatMap((find) => [...find(server, names, texts, MIN_FONT, { geometry, measure: measureName })])
+          .filter((spot) => spot && isInSight(spot));
       const outline = { fill: LIGHT.surface, stroke: LIGHT['line-strong'] };
       const drawName = ({ x, y, lines, ...size }: Box) => {
         const [width, height] = [Math.ceil(size.width) - 2 * MARGIN, size.height - 2 * MARGIN];
@@ -91,13 +91,18 @@ export function clientLabels(scene: Scene, geometry: Geometry, taken: Box[]): (R
           label(name, x, kind ? y + 6.5 : y, BOLD),
         ];
       };
-      const drawBubble = ({ x, y, width, height, lines = [] }: Box) => [
+      const drawBubble = ({ x, y, width, height, lines = [] }: Box, isCard: boolean) => [
         path(box(x - width / 2 + 1, y - height / 2 + 1, Math.round(width) - 2, height - 2, 7), {
           ...outline,
           ...(operation.outcome === null && { dash: [3, 2] }),
+          ...(operation.outcome === 'unknown' && { fill: LIGHT['warn-soft'] }),
         }),
         ...lines.flatMap((line, i) =>
-          textIn(line, { x, y: y + (i - (lines.length - 1) / 2) * lineHeight(MIN_FONT) }, {}),
+          textIn(
+            line,
+            { x, y: y + (i - (lines.length - 1) / 2) * lineHeight(MIN_FONT) },
+            isCard && i === 0 ? QUIET : {},
+          ),
         ),
       ];
       return {
@@ -106,7 +111,7 @@ export function clientLabels(scene: Scene, geometry: Geometry, taken: Box[]): (R
         asked: server,
         prefers: outsideRing(geometry),
         spots,
-        draw: (at, index) => (index === 0 ? drawName(at) : drawBubble(at)),
+        draw: (at, index, { length }) => (index < length - 1 ? drawName(at) : drawBubble(at, length === 1)),
         note: t.cluster.clientLabel(operation.client, server, texts.join(' ')),
       };
     });
@@ -116,7 +121,7 @@ function textsOf(fact: ClientFact, t: Scene['t']): [request: string, answer: str
   const { operation } = fact;
   return [
     requestText(operation, t.isLabel(operation.key, operation.value), MAX_LENGTH),
-    answerText(fact, t, MAX_LENGTH),
+    answerInPost(fact, t, MAX_LENGTH),
   ];
 }
 

@@ -13,9 +13,10 @@ import { stillOf } from './moment.js';
 import { ringRoom } from './ring/ring-room.js';
 import { hasSequence, sequencePoster } from './sequence.js';
 import { statusOf } from './status.js';
+import { svgOf } from './svg.js';
 import { withTapTargets } from './taps.js';
 import type { Scene } from './view.js';
-import { svgOf, viewsOf } from './views.js';
+import { viewsOf } from './views.js';
 
 /** Only `span` and `svg`, because Markdown may have put the element into a paragraph. */
 export const span = (name: string, html: string, attributes = ''): string =>
@@ -39,7 +40,7 @@ export function posterOf(
   const pictures = scenes.map((scene) => {
     const status = statusOf(scene, figure).map(({ name, text }) => span(name, escaped(text)));
     const views = viewsOf({ ...scene, takesTaps, inPost: true, room: ringRoom(scene, changesMembership) }, figure).map(
-      (view) => span(view.name, withTapTargets(svgOf(view), view.marks)),
+      (view) => span(view.name, withTapTargets(svgOf(view), view.marks) + (view.stacked ? svgOf(view.stacked) : '')),
     );
     const sequence = hasSequence(figure) ? sequencePoster(scene, figure) : '';
     return span('run', span('status', status.join(' ')) + span('views', views.join('')) + sequence);

@@ -6,7 +6,6 @@ import { COLOURS } from '../../ui/graphics/palette.js';
 import { SIZE, sizeRules } from '../bake/size.js';
 import type { Attributes } from '../markdown/markup.js';
 import { LIGHT, tokenOf } from './colours.js';
-import logKey from './logs/log-key.css?raw';
 import poster from './poster.css?raw';
 import sequence from './poster-sequence.css?raw';
 import taps from './taps.css?raw';
@@ -33,8 +32,7 @@ export function styleSheet(figures: { attributes: Attributes; html: string }[]):
   const prose = page.slice(page.indexOf('/* Prose'));
   const fitted = sizeRules(figures.flatMap(({ attributes }) => attributes[SIZE] ?? []));
   const has = (markup: string) => figures.some(({ html }) => html.includes(markup));
-  const key = has('"raft-key"') ? logKey : '';
-  const layout = poster + key + (has('"raft-sequence"') ? sequence : '') + (has(' data-tap="') ? inAscii(taps) : '');
+  const layout = poster + (has('"raft-sequence"') ? sequence : '') + (has(' data-tap="') ? inAscii(taps) : '');
   const painted = withDefaults([layout, '@supports (color: light-dark(red, red)) {', ...colours, '}'].join('\n'));
   return [sizes, ...heightRules, ...fitted, painted, prose]
     .join('\n')

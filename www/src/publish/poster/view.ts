@@ -16,12 +16,16 @@ export interface Scene {
   story: Story | null;
   /** A poster has the height of its figure, whereas a picture can grow. */
   isPoster?: boolean;
-  /** It has the words and the key of a figure in a post. `sizeOf` leaves this unset, so that they add no height. */
+  /** It leaves out the columns that its figure does. `sizeOf` leaves this unset, so that the height does not depend on it. */
   inPost?: boolean;
   /** A poster whose servers can be tapped while its figure loads. */
   takesTaps?: boolean;
   /** What a poster's ring leaves free, as its figure does. */
   room?: { servers: number[]; table: number };
+  /** The logs are shown beside the ring. */
+  hasLogs?: boolean;
+  /** The height that the logs and their key can fill without making the poster or the picture larger. */
+  logsHeight?: number | undefined;
   /** For the site's first page: the ring is laid out as on a stage of this height, and has no terms. */
   stageHeight?: number;
   /** The sequence diagram, if it has been read already. A picture is laid out several times. */

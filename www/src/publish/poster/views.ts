@@ -3,7 +3,6 @@
 import { drawingHost } from '../../element/looks/figure-frame.js';
 import { can } from '../../engine/run.js';
 import { type FigureOptions, type ViewName, viewsIn } from '../../model/figure/figure.js';
-import { isSpare } from '../../model/index.js';
 import { minimumSize } from '../../panels/stage/geometry/geometry.js';
 import type { PictureProblem, Substitute } from '../picture/picture-problems.js';
 import { type Block, centred, column, EMPTY, isDrawn } from './blocks.js';
@@ -11,14 +10,12 @@ import { drawRequests, requestsOf } from './clients.js';
 import { drawDiagram } from './diagram.js';
 import { drawReason } from './drawings.js';
 import { drawIndexes } from './logs/indexes.js';
-import { drawKey, type KeyBlock } from './logs/log-key.js';
-import { drawLogs, extraHeightOfLogs } from './logs/logs.js';
+import { fixedColumns } from './logs/log-tail.js';
+import { drawLogs, extraHeightOfLogs, FIGURE_INSET } from './logs/logs.js';
 import { drawRing } from './ring/ring.js';
 import { drawSequence, hasSequence } from './sequence.js';
 import { statusOf } from './status.js';
 import type { Scene } from './view.js';
-
-export { svgWithKey as svgOf } from './logs/log-key.js';
 
 /** Half of a column of text, or the whole of a phone's screen. */
 export const WIDTH = 330;
@@ -32,12 +29,14 @@ const MAX_RING_BESIDE = 460;
 
 const DRAWN_VIEWS: ViewName[] = ['ring', 'logs', 'diagram', 'sequence', 'caption'];
 
-type Painter = (width: number) => Block;
+/** It may fill `height`, if that is given. */
+type Painter = (width: number, height?: number) => Block;
 
 export interface View extends Block {
   /** Its place in a poster, which has at most two: `ring` is the first and larger one. */
   name: 'ring' | 'logs';
-  key?: KeyBlock;
+  /** The same view for a narrow figure, where it is below the ring. */
+  stacked?: Block | undefined;
 }
 
 function contentOf({ run }: Scene, figure: FigureOptions) {
@@ -76,18 +75,26 @@ export function paintersOf(
   const { show } = figure;
   const { hasRing, hasLogs, hasDiagram, hasHistory } = contentOf(scene, figure);
   const hasBegun = run.frame().header.timeMs > (story?.given?.timeMs ?? 0);
-  const side: Painter = (width) => {
-    const blocks = [
-      ...(hasLogs
-        ? [drawLogs(scene, width, !hasRing, typeof figure.allow === 'string'), drawIndexes(scene, width)]
-        : []),
+  const side: Painter = (width, height) => {
+    const below = [
+      hasLogs ? drawIndexes(scene, width) : EMPTY,
       hasLogs || hasHistory ? drawRequests(scene, width, hasHistory) : EMPTY,
       drawingHost(show) ? drawReason(scene, width) : EMPTY,
-    ];
-    return centred(column(blocks, GAP), width);
+    ].filter(isDrawn);
+    const logsHeight = height && below.reduce((rest, block) => rest - GAP - block.height, height);
+    const logs = hasLogs
+      ? drawLogs({ ...scene, logsHeight }, width, !hasRing, typeof figure.allow === 'string')
+      : EMPTY;
+    return centred(column([logs, ...below], GAP), width);
   };
   const ring: Painter = (width) =>
-    column([drawRing(scene, width), hasLogs || hasHistory ? EMPTY : drawRequests(scene, width, false)], 4);
+    column(
+      [
+        drawRing({ ...scene, hasLogs: hasLogs || viewsIn(show).includes('logs') }, width),
+        hasLogs || hasHistory ? EMPTY : drawRequests(scene, width, false),
+      ],
+      4,
+    );
   return {
     ring: hasRing ? [ring] : [],
     side: hasLogs || isDrawn(side(WIDTH)) ? [side] : [],
@@ -99,32 +106,33 @@ export function paintersOf(
 export function viewsOf(scene: Scene, figure: FigureOptions): View[] {
   const { ring, side, diagram } = paintersOf({ ...scene, isPoster: true }, figure);
   const isSplit = figure.compare || (ring.length > 0 && side.length + diagram.length > 0);
-  const draw = (painters: Painter[]) =>
+  const width = isSplit ? WIDTH : WIDTH_ALONE;
+  const draw = (painters: Painter[], room: number, height?: number) =>
     column(
-      painters.map((paint) => paint(isSplit ? WIDTH : WIDTH_ALONE)),
+      painters.map((paint) => paint(room, height)),
       GAP,
     );
-  const logs = draw([...side, ...diagram]);
+  // What has the figure's layout is drawn at the figure's width, so that it is not scaled.
+  const exact = isSplit ? WIDTH - FIGURE_INSET : width;
+  const drawSide = (logsHeight?: number) =>
+    draw([...side, ...diagram], fixedColumns({ ...scene, logsHeight }, exact) ? exact : width, logsHeight);
+  const [logs = drawSide(), stacked] = heightsOfLogs(scene, figure).map(drawSide);
   const views: View[] = [
-    { ...draw(ring), name: 'ring' },
-    { ...logs, name: 'logs', key: keyBelow(logs, scene, figure) },
+    { ...draw(ring, exact), name: 'ring' },
+    { ...logs, name: 'logs', stacked },
   ];
   return views.filter(isDrawn);
 }
 
-/** The key of the logs, in the height that size.ts reserves and they do not use. Beside the ring, they have its height. */
-function keyBelow(logs: Block, scene: Scene, figure: FigureOptions): KeyBlock {
+/** What size.ts reserves for the logs: beside the ring, if there is one, and below it. None if they share their view. */
+function heightsOfLogs(scene: Scene, figure: FigureOptions): number[] {
   const { hasRing, hasLogs, hasDiagram } = contentOf(scene, figure);
-  if (!hasLogs || hasDiagram || figure.compare) return EMPTY;
-  const servers = scene.run.frame().servers.filter((server) => !isSpare(server)).length;
-  const { key } = drawLogs({ ...scene, isPoster: true }, logs.width, !hasRing, typeof figure.allow === 'string');
-  const taken = logs.height + (statusOf(scene, figure).length > 0 ? STATUS_HEIGHT : 0);
-  const within = (height: number) => drawKey(key, logs.width - GAP, height - taken);
-  const stacked = within(heightOfRows(servers) + heightBelowLogs({ ...scene, inPost: false }));
-  const beside = within(
-    hasRing ? Math.min(MAX_RING_BESIDE, minimumSize(servers).height + (scene.room?.table ?? 0)) : 0,
-  );
-  return beside.height > stacked.height ? { ...beside, needsRing: true } : stacked;
+  if (!hasLogs || hasDiagram || figure.compare || !scene.room) return [];
+  const { servers, table } = scene.room;
+  const own = heightOfRows(servers.length) + heightBelowLogs({ ...scene, inPost: false });
+  const ring = Math.min(MAX_RING_BESIDE, minimumSize(servers.length).height + table);
+  const status = statusOf(scene, figure).length > 0 ? STATUS_HEIGHT : 0;
+  return hasRing ? [Math.max(own, ring) - status, own - (status * own) / (own + ring)] : [own - status];
 }
 
 /** The height of a baked figure's logs, with one line for each server. */

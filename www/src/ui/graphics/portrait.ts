@@ -233,13 +233,13 @@ function highlight(element: HTMLElement, style: CSSStyleDeclaration, place: Plac
 
 /** A text node, line by line, clipped as on the page. */
 function words(node: Text, style: CSSStyleDeclaration, place: Place, marks: Mark[]): void {
-  const [left, , width] = place.clip ?? [0, 0, Number.POSITIVE_INFINITY];
+  const [left, top, width, height] = place.clip ?? [0, 0, Infinity, Infinity];
   const font = fontOf(style);
   font.size *= place.zoom;
   const isReversed = style.direction === 'rtl';
   for (const { content, at: client } of lines(node)) {
     const at = inPicture(client, place);
-    if (at.x >= left + width) continue;
+    if (at.x >= left + width || at.y >= top + height) continue;
     marks.push(
       text(isReversed ? fromTheRight(content) : content, isReversed ? at.right : at.x, at.y + at.height / 2, {
         anchor: isReversed ? 'end' : 'start',

@@ -59,21 +59,22 @@ export function* corners(place: Point, size: Size, first: number, geometry: Geom
     for (const up of [first, -first]) yield [{ ...size, x: place.x + side * dx, y: place.y + up * dy }];
 }
 
-/** Spots for a server's term. The top server tries the text `spelledOut` first, on its upper corners, where it covers no link. */
+/** Spots for a server's term: its corners, or in a post outside its timer, first on the outer side and then opposite its role. */
 export function* termSpots(
   id: number,
   text: string,
-  spelledOut: string | undefined,
   { geometry, measure }: { geometry: Geometry; measure: Measure },
 ): Generator<Spot> {
   const place = serverPosition(geometry, id);
-  const spots = (line: string) => {
-    const size = { width: measure(line, MIN_FONT, true) + 10, height: MIN_FONT + 5, lines: [line] };
-    return [...corners(place, size, -1, geometry)];
-  };
-  const [top] = geometry.places.keys();
-  if (spelledOut && id === top) yield* spots(spelledOut).filter(([{ y }]) => y < place.y);
-  yield* spots(text);
+  const size = { width: measure(text, MIN_FONT, !geometry.inPost) + 10, height: MIN_FONT + 5, lines: [text] };
+  if (!geometry.inPost) return yield* corners(place, size, -1, geometry);
+  const reach = geometry.radius + geometry.timer + 2;
+  const out = outward(place, geometry);
+  const away = place.above ? 1 : -1;
+  const [top] = geometry.places.values();
+  yield [{ ...size, x: place.x + out * (reach + size.width / 2), y: place.y - (place === top ? 5 : 0) }];
+  yield [onStage({ ...size, x: place.x + out * 20, y: place.y + away * (reach + size.height / 2) }, geometry)];
+  yield* around(place, [reach], size, away, geometry);
 }
 
 /** Spots around a server, starting on the outside of the ring. */

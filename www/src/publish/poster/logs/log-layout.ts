@@ -16,8 +16,6 @@ export interface Column {
   index: number;
   cells: Cell[];
   width: number;
-  /** The part of the width that overwritten entries have. */
-  traceWidth?: number;
 }
 
 /** Columns that stand side by side. */

@@ -2,14 +2,11 @@
 
 import { serverNames } from '../../../i18n/named.js';
 import { drawnServers, type MemberStatus, readMembership } from '../../../model/cluster/membership.js';
-import { isOldLeader, newestServer } from '../../../model/cluster/newest.js';
+import { isOldLeader } from '../../../model/cluster/newest.js';
 import { hasServer, reveals, targetsOf } from '../../../model/figure/highlight.js';
 import { appearance, type FrameServer, type LogWindow } from '../../../model/index.js';
 import { isGivenEntry } from '../../../model/logs/given-logs.js';
-import { conflictOf, type Overwritten } from '../../../model/logs/log-cells.js';
-import type { Columns } from '../../../panels/logs/columns.js';
-import type { Commits } from '../../../panels/logs/commits.js';
-import type { LogHistory } from '../../../panels/logs/log-history.js';
+import type { FixedColumns } from '../../../panels/logs/columns.js';
 import { type SnapshotForm, snapshotForms } from '../../../panels/logs/snapshots.js';
 import { describeLogRow } from '../../../ui/describe-server.js';
 import { box, type Mark, n, path } from '../../../ui/graphics/marks.js';
@@ -20,14 +17,14 @@ import { describeLogs, sentences } from '../alternative.js';
 import { type Block, chip, column, EMPTY } from '../blocks.js';
 import { LIGHT, tintOf } from '../colours.js';
 import { label, QUIET, type Scene } from '../view.js';
-import { type Cell, cellsOf, historyOf, snapshotStateOf } from './log-content.js';
+import { contentOf, drawCell, LINE, MARKED, type Row, stacked, type Table } from './log-cell.js';
+import { cellsOf, historyOf, snapshotStateOf } from './log-content.js';
+import { drawKey, keyHeight } from './log-key.js';
 import {
   type Band,
   type Column,
   crowdedBand,
   evened,
-  termWidth,
-  textIn,
   textWidth,
   totalWidth,
   USUAL_CELL,
@@ -35,14 +32,13 @@ import {
   widened,
   wrappedBands,
 } from './log-layout.js';
-import { type Area, COMMIT_BAR, drawTrace, hatching, PENDING, traceTexts, traceWidth, VOLATILE } from './log-marks.js';
+import { COMMIT_BAR } from './log-marks.js';
 import { omittedNotes, overwrittenNotes, snapshotNotes } from './log-notes.js';
-import { figureColumns, tailStart } from './log-tail.js';
+import { figureColumns, fixedColumns, tailStart } from './log-tail.js';
 
 /** A picture shows this many indexes. */
 export const MAX_INDEXES = 40;
 const HEADER = 20;
-const LINE = 12;
 const MIN_COLUMNS = 3;
 const MIN_CELL = 22;
 const MAX_NAME = 72;
@@ -51,45 +47,14 @@ const MAX_POSTER_ROWS = 240;
 /** The width of the names in a figure. */
 const FIGURE_LEFT = 46;
 /** A figure of 680 px, or one on a phone, has logs that are this much narrower than its poster's. */
-const FIGURE_INSET = 11;
+export const FIGURE_INSET = 11;
 /** How far the heading may reach into a picture's margin. */
 const OVERHANG = 8;
-const MARKED = { stroke: LIGHT.accent, strokeWidth: 2 };
 
 const rowHeight = (lines: number): number => (lines === 1 ? 26 : 10 + LINE * lines);
 
-interface Row {
-  server: FrameServer;
-  name: string;
-  /** Empty if it is not shown. */
-  role: string;
-  log: LogWindow;
-  cells: Cell[];
-  snapshotState: string;
-}
-
-/** What all bands share. */
-interface Table {
-  scene: Scene;
-  rows: Row[];
-  /** Of all servers, from 1 on. */
-  logs: LogWindow[];
-  commits: Commits;
-  history: LogHistory;
-  /** The room for the names, and for the roles. */
-  left: number;
-  right: number;
-  /** The last index that is in every snapshot, and the last of any log. */
-  compacted: number;
-  longest: number;
-  /** In a poster: the figure's own view of the same entries. */
-  figure?: Columns | undefined;
-  /** Old columns have given way to commands. */
-  isTail?: boolean;
-}
-
 export interface LogsBlock extends Block {
-  /** In a poster, the marks that it has. */
+  /** The marks that it has. */
   key: PostKeyItem[];
 }
 
@@ -99,10 +64,12 @@ export interface LogsBlock extends Block {
  */
 export function drawLogs(scene: Scene, width: number, hasRoles: boolean, isPlayable = false): LogsBlock {
   const { t, highlight, isPoster } = scene;
-  const whole = tableOf(scene, width, hasRoles);
-  const { table, columns } = isPoster && scene.inPost ? asInFigure(whole, width, isPlayable) : whole;
+  const fixed = hasRoles ? undefined : fixedColumns(scene, width);
+  const whole = tableOf(scene, width, hasRoles, fixed);
+  const isLikeFigure = fixed || (isPoster && scene.inPost);
+  const { table, columns } = isLikeFigure && !fixed ? asInFigure(whole, width, isPlayable) : whole;
   const { rows, logs, commits, history, compacted, longest } = table;
-  const bands = bandsOf(table, columns, width - table.left - table.right);
+  const bands = fixed ? [{ columns, lines: 2 }] : bandsOf(table, columns, width - table.left - table.right);
   const first = columns[0]?.index ?? 1;
   const last = first + columns.length - 1;
   const drawn = bands.map((band) => drawBand(table, band, band === bands.at(-1)));
@@ -122,29 +89,23 @@ export function drawLogs(scene: Scene, width: number, hasRoles: boolean, isPlaya
   ];
   const safe = commits.safeIndex === undefined ? '' : t.logs.safe(commits.safeIndex);
   const grid = column(drawn, 8, 0);
-  const block = column(
-    [
-      {
-        // A figure's logs begin at the left, above their key.
-        width: table.figure ? Math.max(width, grid.width) : grid.width,
-        height: grid.height,
-        marks: [...heading, ...grid.marks],
-        alternative: describeLogs(scene),
-      },
-      ...omittedNotes(scene, omitted, width),
-      ...snapshotNotes(scene, snapshots, width),
-      safe ? { ...chip(safe, 'highlighted', width), alternative: sentences([safe], t) } : EMPTY,
-      ...overwrittenNotes(scene, history, logs, last, width),
-    ],
-    6,
-  );
-  return {
-    ...block,
-    key: keyOf(
-      table,
-      bands.flatMap((band) => band.columns),
-    ),
+  const notes = [
+    ...omittedNotes(scene, omitted, width),
+    ...snapshotNotes(scene, snapshots, width),
+    safe ? { ...chip(safe, 'highlighted', width), alternative: sentences([safe], t) } : EMPTY,
+    ...overwrittenNotes(scene, history, logs, last, width),
+  ];
+  const key = keyOf(table, bands, grid.marks);
+  const free = (scene.logsHeight ?? 0) - column([grid, ...notes], 6).height;
+  const legend = { ...drawKey(key, width, free), height: keyHeight(free) };
+  const withKey = column([{ ...grid, marks: [...heading, ...grid.marks] }, legend], 0, 0);
+  // A figure's logs begin at the left.
+  const main = {
+    ...withKey,
+    ...(isLikeFigure && { width: Math.max(width, fixed ? 0 : grid.width) }),
+    alternative: describeLogs(scene),
   };
+  return { ...column([main, ...notes], 6), key };
 }
 
 /** Leaves out the columns that the figure leaves out, and indents the others as it does if that costs no text. */
@@ -160,15 +121,15 @@ function asInFigure({ table, columns: all }: { table: Table; columns: Column[] }
   const figure = figureColumns(scene, figureWidth, lines, { first: columns[0]?.index ?? 1, count: columns.length });
   if (columns.length < all.length)
     return { table: { ...table, figure, isTail: true, left: Math.max(FIGURE_LEFT, left + 6) }, columns };
-  const spare = band ? room - totalWidth(withExtras({ ...table, figure }, band, room).columns) : 0;
+  const spare = band ? room - totalWidth(withSnapshots(table, band, room).columns) : 0;
   return { table: { ...table, figure, left: Math.max(left, Math.min(FIGURE_LEFT, left + spare)) }, columns };
 }
 
 /** `least` is the first column at its least width. That decides whether a picture has the heading, because its layouts are compared by their texts. */
 function drawHeading({ scene, left, compacted, isTail }: Table, least: Column, drawn: Column): Mark[] {
   const { title } = scene.t.logs;
-  const startBefore = ({ index, width, traceWidth = 0 }: Column) =>
-    left + (width - traceWidth - measure(indexText(index, compacted), 11)) / 2 - 3 - measure(title, 11, true);
+  const startBefore = ({ index, width }: Column) =>
+    left + (width - measure(indexText(index, compacted), 11)) / 2 - 3 - measure(title, 11, true);
   const x = Math.min(2, Math.floor(startBefore(drawn)));
   if (scene.isPoster ? x < 0 : startBefore(least) < -OVERHANG) return [];
   return [
@@ -182,16 +143,21 @@ const indexText = (index: number, compacted: number): string =>
 
 const omission = (left: number, y: number): Mark => label('…', left + 1, y, { ...QUIET, anchor: 'end' });
 
-function keyOf({ figure, scene }: Table, columns: Column[]): PostKeyItem[] {
-  if (!figure) return [];
-  const { rows, cells } = figure;
-  const drawn = cells.map((row) =>
-    row.flatMap((cell) => {
-      const column = columns.find(({ index }) => index === cell.first);
-      return column ? { ...cell, overwritten: column.traceWidth ? cell.overwritten : undefined } : [];
-    }),
+function keyOf(table: Table, bands: Band[], marks: Mark[]): PostKeyItem[] {
+  const { figure, scene } = table;
+  const drawn = table.rows.map((row, i) =>
+    (figure?.cells[i] ?? []).flatMap((cell) =>
+      bands.flatMap(({ columns, lines }) => {
+        const column = columns.find(({ index }) => index === cell.first);
+        const isGiven = cell.kind === 'entry' && isGivenEntry(scene.story?.given, cell.entry);
+        return column
+          ? { ...cell, ...(isGiven && { conflict: null }), overwritten: contentOf(table, row, column, lines).trace }
+          : [];
+      }),
+    ),
   );
-  return postKeyOf(rows, drawn, scene.t);
+  const texts = marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
+  return postKeyOf(figure?.rows ?? [], drawn, texts, scene.t);
 }
 
 /** How much higher a poster's logs are than rows of one line with nothing below them. */
@@ -203,13 +169,13 @@ export function extraHeightOfLogs(scene: Scene, width: number): number {
 const bandHeight = (rows: number, lines: number): number => HEADER + rows * rowHeight(lines) + 2;
 
 /** The indexes that are shown, in columns of the least width. */
-function tableOf(scene: Scene, width: number, hasRoles: boolean) {
+function tableOf(scene: Scene, width: number, hasRoles: boolean, fixed?: FixedColumns) {
   const { run, t, highlight, isPoster } = scene;
   const { history, commits } = historyOf(scene);
   const frame = run.frame();
   const membership = readMembership(run);
   const servers = drawnServers(frame, membership);
-  const names = fittedNames(serverNames(frame.header.servers, t), 12, MAX_NAME);
+  const names = fixed?.head.names ?? fittedNames(serverNames(frame.header.servers, t), 12, MAX_NAME);
   const roleOf = (server: FrameServer) =>
     hasRoles
       ? describeLogRow(
@@ -219,20 +185,21 @@ function tableOf(scene: Scene, width: number, hasRoles: boolean) {
           false,
         )
       : '';
-  const left = Math.ceil(Math.max(...names.map((name) => nameWidth(name, 12)))) + 12;
+  const left = fixed?.head.px ?? Math.ceil(Math.max(...names.map((name) => nameWidth(name, 12)))) + 12;
   const right = Math.max(2, ...servers.map(roleOf).map((role) => (role ? textWidth([role]) : 0)));
   const room = width - left - right;
 
   const longest = Math.max(...servers.map(({ lastIndex }) => lastIndex));
-  const compacted = Math.min(...servers.map(({ lastIncludedIndex }) => lastIncludedIndex));
+  const compacted = fixed ? 0 : Math.min(...servers.map(({ lastIncludedIndex }) => lastIncludedIndex));
   const start = Math.max(1, compacted);
-  const end = Math.max(MIN_COLUMNS, longest);
+  const end = Math.max(fixed ? 1 : MIN_COLUMNS, longest);
   const least = Math.max(MIN_CELL, Math.ceil(measure(String(end), 11)) + 6);
   const all = end - start + 1;
   const compactedWidth = compacted > 1 ? Math.max(least, textWidth([`1–${compacted}`])) : least;
-  const most = isPoster
-    ? posterColumns(scene, all, least, room - compactedWidth + least, posterLines(servers.length))
-    : MAX_INDEXES + Math.sign(compacted);
+  const most =
+    isPoster && !fixed
+      ? posterColumns(scene, all, least, room - compactedWidth + least, posterLines(servers.length))
+      : MAX_INDEXES + Math.sign(compacted);
   const count = Math.min(all, most);
   const meant = targetsOf(highlight, 'entries').map(({ first }) => first - 1);
   const first = Math.max(start, Math.min(end - count + 1, ...meant));
@@ -241,15 +208,16 @@ function tableOf(scene: Scene, width: number, hasRoles: boolean) {
   const rows = servers.map((server): Row => {
     const log = logs[server.id - 1] as LogWindow;
     const cells = cellsOf(scene, log).filter(({ entry }) => entry.index < first + count);
-    const snapshotState = snapshotStateOf(scene, history, log);
+    const snapshotState = isPoster && fixed ? '' : snapshotStateOf(scene, history, log);
     return { server, name: names[server.id - 1] ?? '', role: roleOf(server), log, cells, snapshotState };
   });
   const columns = Array.from({ length: count }, (_, i): Column => {
     const index = first + i;
     const cells = rows.flatMap((row) => row.cells.filter(({ entry }) => entry.index === index));
-    return { index, cells, width: index === compacted ? compactedWidth : least };
+    return { index, cells, width: fixed?.widths[i] ?? (index === compacted ? compactedWidth : least) };
   });
-  const table: Table = { scene, rows, logs, commits, history, left, right, compacted, longest };
+  const figure = figureColumns(scene, width, 1, { first, count });
+  const table: Table = { scene, figure, fixed, rows, logs, commits, history, left, right, compacted, longest };
   return { table, columns };
 }
 
@@ -277,27 +245,8 @@ function bandsOf(table: Table, columns: Column[], room: number): Band[] {
   const { isPoster } = table.scene;
   const maxLines = isPoster ? posterLines(table.rows.length) : 2;
   const whole = wholeBand(columns, room, maxLines);
-  if (whole) return [evened(withExtras(table, whole, room), room)];
+  if (whole) return [evened(withSnapshots(table, whole, room), room)];
   return isPoster ? [evened(crowdedBand(columns, room, maxLines), room)] : wrappedBands(columns, room);
-}
-
-const withExtras = (table: Table, band: Band, room: number): Band =>
-  withTraces(table, withSnapshots(table, band, room), room);
-
-const traceAt = ({ figure }: Table, server: number, index: number): Overwritten | undefined =>
-  figure?.rows.find(({ id }) => id === server)?.overwritten.get(index);
-
-/** Gives overwritten entries the free room: for their texts, or else for their terms. */
-function withTraces(table: Table, band: Band, room: number): Band {
-  for (const form of [0, 1]) {
-    const columns = band.columns.map((one) => {
-      const traces = table.rows.flatMap(({ server }) => traceAt(table, server.id, one.index) ?? []);
-      const more = Math.max(0, ...traces.map((trace) => traceWidth(traceTexts(trace)[form] ?? '')));
-      return { ...one, width: one.width + more, traceWidth: more };
-    });
-    if (totalWidth(columns) <= room) return { ...band, columns };
-  }
-  return band;
 }
 
 /** Gives each snapshot the free room that its fullest text needs. */
@@ -333,13 +282,13 @@ function drawBand(table: Table, band: Band, isLast: boolean): Block {
   const { scene, rows, left, right, compacted, longest, commits } = table;
   const { highlight } = scene;
   const { columns, lines } = band;
-  const height = rowHeight(lines);
+  const height = table.fixed?.rowPx ?? rowHeight(lines);
   const xOf = (at: number) => left + totalWidth(columns.filter(({ index }) => index < at));
-  const marks: Mark[] = columns.map(({ index, width, traceWidth = 0 }) =>
-    label(indexText(index, compacted), xOf(index) + (width - traceWidth) / 2, HEADER / 2, QUIET),
+  const marks: Mark[] = columns.map(({ index, width }) =>
+    label(indexText(index, compacted), xOf(index) + width / 2, HEADER / 2, QUIET),
   );
   for (const [i, row] of rows.entries()) {
-    const { id, commitIndex, lastIndex, durableIndex } = row.server;
+    const { id, commitIndex, lastIndex } = row.server;
     const look = appearance(row.server);
     const y = HEADER + i * height;
     const middle = y + height / 2;
@@ -347,29 +296,28 @@ function drawBand(table: Table, band: Band, isLast: boolean): Block {
     marks.push(label(row.name, 2, middle, { anchor: 'start', weight: '600', fill }));
     const first = columns[0]?.index ?? 1;
     if (table.isTail && lastIndex > 0) marks.push(omission(left, middle));
-    if (table.figure && lastIndex > 0 && lastIndex < first)
+    if (scene.inPost && lastIndex > 0 && lastIndex < first)
       marks.push(label(scene.t.logs.endsAt(lastIndex), left + 8, middle, { ...QUIET, anchor: 'start' }));
     const { span, form } = snapshotIn(table, row, band);
     if (span > 0)
       marks.push(
-        path(box(left + 2, y + 2, span - 4, height - 4, 5), {
+        path(box(left + 2, y + 1, span - 4, height - 2, 5), {
           ...tintOf(0),
           ...(reveals(highlight, 'snapshot') && MARKED),
         }),
         ...stacked(form?.lines ?? ['…'], left + span / 2, middle),
       );
-    for (const { index, width, traceWidth: more = 0 } of columns) {
-      const x = xOf(index);
-      const cell = row.cells.find(({ entry }) => entry.index === index);
-      const isVolatile = table.figure !== undefined && index > durableIndex;
-      if (cell) marks.push(...drawCell(table, cell, { x, y, width: width - more, height }, lines, isVolatile));
-      const trace = traceAt(table, id, index);
-      const text = trace && traceTexts(trace).find((one) => traceWidth(one) <= more);
-      const area = { x: cell ? x + width - more : x + 2, y: y + 2, width: more - 3, height: height - 4 };
-      if (text) marks.push(...drawTrace(area, text, trace.was !== 'uncommitted'));
-    }
-    const isBarBefore =
-      table.figure && commitIndex === 0 && row.cells[0]?.entry.index === first && first === 1 && look !== 'crashed';
+    for (const one of columns)
+      marks.push(
+        ...drawCell(
+          table,
+          row,
+          one,
+          { x: xOf(one.index) + 2, y: y + 1, width: one.width - 4, height: height - 2 },
+          lines,
+        ),
+      );
+    const isBarBefore = commitIndex === 0 && row.cells[0]?.entry.index === first && first === 1 && look !== 'crashed';
     if ((isBarBefore || columns.some(({ index }) => index === commitIndex)) && commits.showsIndex(commitIndex)) {
       const bar = reveals(highlight, 'commit') ? { stroke: LIGHT.accent, strokeWidth: 3 } : COMMIT_BAR;
       marks.push(path(`M${n(xOf(commitIndex + 1))} ${y + 1}v${height - 2}`, bar));
@@ -379,52 +327,10 @@ function drawBand(table: Table, band: Band, isLast: boolean): Block {
       marks.push(label(row.role, xOf(longest + 1) + 8, middle, { anchor: 'start', size: 11, fill: colour }));
     }
   }
-  return { width: left + totalWidth(columns) + right, height: bandHeight(rows.length, lines), marks, alternative: '' };
-}
-
-function drawCell(
-  { scene, logs, commits, history }: Table,
-  cell: Cell,
-  area: Area,
-  lines: number,
-  isVolatile: boolean,
-): Mark[] {
-  const { entry } = cell;
-  const inner = { x: area.x + 2, y: area.y + 2, width: area.width - 4, height: area.height - 4 };
-  const reference = logs[(newestServer(scene.run.frame().servers)?.id ?? 0) - 1];
-  const isConflict =
-    reference &&
-    !isGivenEntry(scene.story?.given, entry) &&
-    conflictOf(entry, { log: reference }, () => history.isSuperseded(entry));
-  const isCommitted = commits.isCommitted(entry, logs);
-  const look = {
-    ...tintOf(entry.term),
-    ...(!isCommitted && PENDING),
-    ...(isVolatile && VOLATILE),
-    ...(isConflict && { stroke: LIGHT.candidate }),
-    ...((cell.isMeant || (isCommitted && commits.safeIndex !== undefined)) && MARKED),
+  return {
+    width: left + totalWidth(columns) + right,
+    height: HEADER + (table.fixed?.rows ?? rows.length) * height + 2,
+    marks,
+    alternative: '',
   };
-  return [
-    path(box(inner.x, inner.y, inner.width, inner.height, 5), look),
-    ...(isConflict ? [hatching(inner)] : []),
-    ...cellText(cell, area, lines),
-  ];
-}
-
-const stacked = (lines: string[], x: number, middle: number): Mark[] =>
-  lines.map((line, i) => label(line.trim(), x, middle + (i - (lines.length - 1) / 2) * LINE, { size: 11 }));
-
-/** The term, with the command beside or below it. */
-function cellText(cell: Cell, { x, y, width, height }: Area, lines: number): Mark[] {
-  const term = (atX: number, atY: number) => label(String(cell.entry.term), atX, atY, { size: 11, weight: '600' });
-  const [centre, middle] = [x + width / 2, y + height / 2];
-  const texts = textIn(cell, width, lines);
-  const [words] = texts;
-  if (!words) return [term(centre, middle)];
-  if (lines > 1)
-    return [term(centre, middle - (texts.length * LINE) / 2), ...stacked(texts, centre, middle + LINE / 2)];
-  // The dots lie below the term, where they take no width.
-  if (words === '…') return [term(centre, middle), ...stacked(texts, centre, middle + 5)];
-  const start = x + (width + termWidth(cell) - measure(words, 11)) / 2;
-  return [term(start - termWidth(cell) / 2 - 2, middle), label(words, start, middle, { anchor: 'start', size: 11 })];
 }

@@ -77,7 +77,7 @@ export function messages(
         bodies
           .filter((one) => one.kind === kind)
           .flatMap((one) => [...around(one, gaps, sizeOf(measure, name, MIN_FONT), 1, geometry)]),
-      draw: (spot) => textIn(name, spot, { fill: colour }),
+      draw: (spot) => textIn(name, spot, { fill: meant.length > 0 ? colour : LIGHT.muted }),
     });
   }
   return { ...part, bodies };

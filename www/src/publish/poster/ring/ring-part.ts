@@ -8,7 +8,7 @@ import { label } from '../view.js';
 
 export interface RingLabel extends Label {
   /** Draws one box of its spot. */
-  draw(at: Box, index: number): Mark[];
+  draw(at: Box, index: number, spot: readonly Box[]): Mark[];
   /** Written below the ring if the label finds no room. */
   note?: string | undefined;
 }

@@ -8,26 +8,28 @@ import { appearance, type FrameServer } from '../../../model/index.js';
 import { findPartitionGroups } from '../../../panels/stage/facts.js';
 import {
   type Geometry,
-  layOut,
   layOutInPost,
   minimumSize,
+  type Point,
   serverPosition,
 } from '../../../panels/stage/geometry/geometry.js';
 import { layOutPartition } from '../../../panels/stage/geometry/walls.js';
+import { finalServers, isQuiet, showsTimer } from '../../../panels/stage/in-post.js';
+import { ringKey } from '../../../panels/stage/input/keys.js';
 import { layOutCaption } from '../../../panels/stage/labels/caption.js';
 import { fitInscriptions, hasLongName, type Inscriptions } from '../../../panels/stage/labels/names.js';
 import { type Box, IMPORTANCE, placeLabels } from '../../../panels/stage/labels/placement.js';
 import { MIN_FONT, outsideRing, termSpots } from '../../../panels/stage/labels/spots.js';
 import { circle, shapeOf, signOf } from '../../../panels/stage/marks/server-shapes.js';
 import { describeServer } from '../../../ui/describe-server.js';
-import { box, type Mark, path } from '../../../ui/graphics/marks.js';
+import { box, type Mark, n, path } from '../../../ui/graphics/marks.js';
 import { measure } from '../../../ui/graphics/text.js';
 import { describeRing, sentences } from '../alternative.js';
 import { type Block, column, flow, moved, paragraph } from '../blocks.js';
 import { clientLabels } from '../clients.js';
 import { LIGHT, tintOf } from '../colours.js';
 import { tapTarget } from '../taps.js';
-import { label, type Scene } from '../view.js';
+import { label, QUIET, type Scene } from '../view.js';
 import { links } from './links.js';
 import { messages } from './messages.js';
 import { at, line, type Part, type RingLabel, textIn } from './ring-part.js';
@@ -47,7 +49,8 @@ export function drawRing(scene: Scene, width: number): Block {
   const groups = findPartitionGroups(frame, membership);
   const table = drawVoters(scene, membership, width);
   const plan = { width, groups, hasFooter: false };
-  if (stageHeight) return drawOn(scene, layOut({ ...plan, height: stageHeight }), { width, membership, table }).block;
+  if (stageHeight)
+    return drawOn(scene, layOutInPost({ ...plan, height: stageHeight }), { width, membership, table }).block;
 
   const hasLongNames = hasLongName(serverNames(frame.header.servers, t));
   const least = minimumSize(new Set([...groups.flat(), ...(room?.servers ?? [])]).size, width).height;
@@ -57,16 +60,40 @@ export function drawRing(scene: Scene, width: number): Block {
 
   // A poster has the stage of its figure. Labels reach beyond that only if they need to, because the poster is then scaled down.
   const height = Math.min(MAX_RING, least + room.table);
-  const ring = layOutInPost({ ...plan, height, hasLongNames, below: table.height && room.table });
+  const ring = layOutInPost({ ...plan, height, hasLongNames, below: room.table, reserved: finalServers(run) });
   const stage = { ...ring, height: ring.height - (table.height && table.height + GAP) };
   const inside = drawOn(scene, stage, parts);
   const beyond = inside.misfits > 0 && drawOn(scene, withMargin(stage), parts, true);
   return (beyond && beyond.misfits < inside.misfits ? beyond : inside).block;
 }
 
-function withMargin(ring: Geometry): Geometry {
-  const places = new Map([...ring.places].map(([id, one]) => [id, { ...one, y: one.y + MARGIN }]));
-  return { ...ring, height: ring.height + 2 * MARGIN, places, ...layOutPartition(places, ring.groups) };
+function shifted(ring: Geometry, down: number): Geometry {
+  const places = new Map([...ring.places].map(([id, one]) => [id, { ...one, y: one.y + down }]));
+  return { ...ring, places, ...layOutPartition(places, ring.groups) };
+}
+
+const withMargin = (ring: Geometry): Geometry => ({ ...shifted(ring, MARGIN), height: ring.height + 2 * MARGIN });
+
+/** It runs clockwise from the top, for the fraction of the timeout that is left. */
+function timerArc(center: Point, radius: number, left: number, stroke: string): Mark {
+  const angle = 2 * Math.PI * Math.min(left, 0.999);
+  const end = `${n(radius * Math.sin(angle))} ${n(radius * (1 - Math.cos(angle)))}`;
+  const look = { matrix: at(center), stroke, strokeWidth: 3, strokeOpacity: 0.5 };
+  return path(`M0 ${-radius}a${radius} ${radius} 0 ${Number(left > 0.5)} 1 ${end}`, look);
+}
+
+/** Names the timers in a free corner. Panels have no key, because their layouts are compared by their texts. */
+function timerKey({ run, t, highlight, hasLogs = false, isPanel }: Scene, geometry: Geometry, taken: Box[]): Mark[] {
+  const frame = run.frame();
+  const hasTimers = frame.servers.some(
+    (one) => geometry.places.has(one.id) && showsTimer(one, frame, highlight, hasLogs),
+  );
+  if (!hasTimers || isPanel) return [];
+  const draw = ({ x, y, width }: Box) => [
+    timerArc({ x: x - width / 2 + 8, y }, 5, 0.75, LIGHT.follower),
+    label(t.figure.timer, x - width / 2 + 19, y, { ...QUIET, anchor: 'start' }),
+  ];
+  return placed([{ ...ringKey(null, true, { geometry, t, measure }), draw }], geometry, taken).marks;
 }
 
 /** Also counts the labels that found no good spot: those that became notes below the ring, and clients that cover its links. */
@@ -124,13 +151,18 @@ function drawOn(
       ];
   const top = Math.floor(Math.min(...edges));
   const size = { width: Math.ceil(geometry.width), height: Math.ceil(Math.max(...edges)) - top };
+  const key = timerKey(
+    scene,
+    { ...shifted(geometry, -top), ...size },
+    [...boxes, ...traffic.bodies].map((one) => ({ ...one, y: one.y - top })),
+  );
   const notes = [...standing.notes, ...moving.notes].map(({ text, fill }) =>
     paragraph(text, width, { size: 11, fill }),
   );
   const described = details.map((own, i) => [...own, ...(states.get(i + 1) ?? []).map((text) => ({ text }))]);
   const said = [...clients, ...traffic.labels].flatMap(({ note }) => (note ? sentences([note], t) : []));
   const whole = column(
-    [{ ...size, marks: moved(marks, 0, -top), alternative: '' }, flow(notes, 14, width), table],
+    [{ ...size, marks: [...moved(marks, 0, -top), ...key], alternative: '' }, flow(notes, 14, width), table],
     GAP,
   );
   const alternative = [describeRing(scene, membership, described), ...said, table.alternative].join(' ').trim();
@@ -182,7 +214,7 @@ function placed(labels: RingLabel[], geometry: Geometry, taken: Box[]) {
 }
 
 function serverPart(
-  { run, t, highlight, takesTaps, stageHeight, room }: Scene,
+  { run, t, highlight, takesTaps, stageHeight, hasLogs = false }: Scene,
   geometry: Geometry,
   server: FrameServer,
   status: MemberStatus,
@@ -202,6 +234,8 @@ function serverPart(
   const marks: Mark[] = takesTaps ? [tapTarget(server.id, center, radius)] : [];
   if (hasServer(highlight, server.id))
     marks.push(path(circle(radius + 6), { matrix, fill: LIGHT.accent, fillOpacity: 0.15, stroke: LIGHT.accent }));
+  if (showsTimer(server, run.frame(), highlight, hasLogs))
+    marks.push(timerArc(center, radius + geometry.timer, server.timerRemainingMs / server.timerTotalMs, colour));
   const hollow = {
     fill: look === 'crashed' ? LIGHT.sunken : LIGHT.surface,
     stroke: colour,
@@ -227,13 +261,10 @@ function serverPart(
   const pill = {
     key: `term ${server.id}`,
     importance: IMPORTANCE.term,
-    server: server.id,
-    prefers: outsideRing(geometry),
-    spots: () =>
-      termSpots(server.id, t.termShort(server.term), room && t.figure.term(server.term), { geometry, measure }),
+    spots: () => termSpots(server.id, t.figure.term(server.term), { geometry, measure }),
     draw: ({ x, y, width, lines: [term = ''] = [] }: Box) => [
       path(box(x - width / 2, y - 8, width, 16, 8), tintOf(server.term)),
-      label(term, x, y, { size: MIN_FONT, weight: '600' }),
+      label(term, x, y, { size: MIN_FONT }),
     ],
   };
   const all = [
@@ -247,7 +278,7 @@ function serverPart(
   }));
   const caption = layOutCaption(server.id, role, parts, geometry, measure).map((one, i): RingLabel => {
     const detail = all[i - 1];
-    const style = detail ? { fill: detail.fill } : { fill: colour, weight: '600' };
+    const style = detail ? { fill: detail.fill } : { fill: colour, weight: isQuiet(server, highlight) ? '400' : '600' };
     return {
       ...one,
       note: detail && noteOf(detail),

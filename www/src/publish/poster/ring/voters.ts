@@ -10,9 +10,9 @@ import { type Block, EMPTY } from '../blocks.js';
 import { LIGHT } from '../colours.js';
 import type { Scene } from '../view.js';
 
-export function drawVoters({ run, t, highlight }: Scene, membership: ClusterMembership, width: number): Block {
+export function drawVoters({ run, t, highlight, room }: Scene, membership: ClusterMembership, width: number): Block {
   const frame = run.frame();
-  const groups = voterGroups(frame, membership, reveals(highlight, 'configuration'));
+  const groups = voterGroups(frame, membership, reveals(highlight, 'configuration'), Boolean(room?.table));
   if (groups.length === 0) return EMPTY;
   const style = { t, palette: LIGHT, measure, servers: frame.header.servers };
   return drawVoterTable(voterFacts(run, membership, groups), width, style);
