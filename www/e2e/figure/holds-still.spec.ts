@@ -46,7 +46,7 @@ const collisions = (page: Page) =>
       const inset = node.localName === 'text' ? 2 : 0;
       return { text: node.textContent?.trim(), box: new DOMRect(x, y + inset, width, height - 2 * inset) };
     });
-    const lines = [...ring.querySelectorAll<SVGGeometryElement>('.wall, .timer')].flatMap((line) =>
+    const lines = [...ring.querySelectorAll<SVGGeometryElement>('.wall > path, .timer')].flatMap((line) =>
       Array.from({ length: line.getTotalLength() / 2 }, (_, i) => {
         const { x, y } = line.getPointAtLength(2 * i).matrixTransform(line.getScreenCTM() as DOMMatrix);
         return { text: line.getAttribute('class'), box: new DOMRect(x, y) };
