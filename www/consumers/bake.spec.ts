@@ -288,7 +288,7 @@ test('a page that was baked without the engine loads the voter table when a scri
   await showFigures(page);
   const before = await downloadsOf(page);
   await page.locator('raft-playground').evaluate((it: RaftPlayground) => it.highlight('configuration'));
-  await expect.poll(() => page.locator('.voter-table text').allTextContents()).toContain('reaches 3, needs 2');
+  await expect.poll(() => page.locator('.voter-table text').allTextContents()).toContain('3 of 3 reachable, 2 needed');
   const after = await downloadsOf(page);
   expect(after.length).toBeGreaterThan(before.length);
   expect(after.filter(({ url }) => url.endsWith('.wasm'))).toEqual([]);

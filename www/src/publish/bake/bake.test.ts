@@ -463,7 +463,7 @@ describe('the poster', () => {
   test('shows the resting moment, with text alternatives', async () => {
     const { document } = await bake(HEAD + fence(SPLIT));
     expect(texts(document, '.raft-caption')).toEqual(['Two.']);
-    expect(texts(document, 'svg[role=img] > title')).toEqual([
+    expect(texts(document, 'svg[role=img]:first-child > title')).toEqual([
       'A, leader, term 1, log 2, commit 1, old leader. B, leader, term 2, log 2, commit 2. C, follower, term 2, log 2, commit 2. The network is partitioned: A | B C. Client X at A: SET 5 → unknown.',
       'The term of each log entry. A (old leader): 1 1. B: 1 2. C: 1 2.',
     ]);

@@ -29,9 +29,12 @@ testSample<[string, Record<string, number>]>([
     JOINT_CANDIDATE,
     { 'old 1 of 3': 1, 'new 3 of 3': 1, '3 of 3 votes': 0, '1 vote, needs 2': 1, '3 votes, needs 2': 1 },
   ],
-  [TWO_LEADERS, { Learner: 0, 'S1 needs a majority of old and of new': 1, 'reaches 1, needs 2': 1 }],
-  [SPLIT_BRAIN, { Learner: 0, 'Two majorities with no server in common': 1, 'reaches 3, needs 3': 1 }],
-  [REMOVED_CANDIDATE, { 'S4 lacks entry 2, which removed it': 1, '1 vote, needs 3': 1, 'reaches 3, needs 2': 1 }],
+  [TWO_LEADERS, { Learner: 0, 'S1 needs a majority of old and of new': 1, '1 of 3 reachable, 2 needed': 1 }],
+  [SPLIT_BRAIN, { Learner: 0, 'Two majorities with no server in common': 1, '3 of 5 reachable, 3 needed': 1 }],
+  [
+    REMOVED_CANDIDATE,
+    { 'S4 lacks entry 2, which removed it': 1, '1 vote, needs 3': 1, '3 of 3 reachable, 2 needed': 1 },
+  ],
   ['servers 3; elect S1; isolate S1; remove S3 nowait; wait 100ms', { leaving: 1, removed: 0, member: 0 }],
   ['servers 3; elect S1; isolate S1; demote S3 nowait; wait 100ms', { earner: 0 }],
   ['servers 4; elect S1; demote S4', { 'demote S4': 4, 'learner S4': 0, Learner: 1 }],
@@ -49,8 +52,11 @@ testSample<[string, Record<string, number>]>([
   ['show ring; servers 3; elect S1; add S4 as learner; crash S4', { Crashed: 1, learner: 1 }],
   ['show ring; servers 3; elect S1; write x = 1; add S4 as learner nowait', { '3 entries behind': 1 }],
   ['servers 3; elect S1', { needs: 0 }],
-  ['servers 3; elect S1; crash S2; highlight configuration', { 'reaches 2, needs 2': 1 }],
-  ['servers 4; rule majority off; elect S1; highlight configuration', { 'reaches 4, needs 2': 1, 'needs half': 1 }],
+  ['servers 3; elect S1; crash S2; highlight configuration', { '2 of 3 reachable, 2 needed': 1 }],
+  [
+    'servers 4; rule majority off; elect S1; highlight configuration',
+    { '4 of 4 reachable, 2 needed': 1, 'needs half': 1 },
+  ],
 ])('the picture of %j has %j', async (scene, expected) => {
   const texts = await textsOf(scene);
   expect(Object.fromEntries(Object.keys(expected).map((part) => [part, count(texts, part)]))).toEqual(expected);
@@ -64,5 +70,7 @@ test('the voter table speaks Chinese, and uses the names of the servers', async 
 
 test('with 25 servers the voter table has its counts', { tags: 'full' }, async () => {
   const texts = await textsOf('show ring; servers 25; elect S1; crash S2; change S1 S2 S3 nowait');
-  expect(texts).toEqual(expect.arrayContaining(['25 voters · reaches 24, needs 13', '3 voters · reaches 2, needs 2']));
+  expect(texts).toEqual(
+    expect.arrayContaining(['25 voters · 24 of 25 reachable, 13 needed', '3 voters · 2 of 3 reachable, 2 needed']),
+  );
 });

@@ -106,7 +106,7 @@ testSample(Array.from({ length: 15 }, (_, i) => i + 1))(
           return ![...own.voters, ...own.votersOutgoing, ...own.learners].includes(id);
         };
         const isRemoved = /removed/.test(words);
-        if (isRemoved)
+        if (isRemoved || /not a member/.test(words))
           expect(IDS.some((other) => at(views, other - 1).configuration.voters.length > 0 && lacksIt(other))).toBe(
             true,
           );

@@ -78,18 +78,12 @@ test('the poster of a playable figure shows the last commands, as that figure do
 });
 
 test.each([
-  [LONG, ['term', 'known committed up to here']],
-  [
-    DIVERGED,
-    ['conflicting', 'not committed', 'term', 'known committed up to here', 'no-op: a new leader’s empty entry'],
-  ],
-  [
-    `${DIVERGED}\nheal\nwait 1s`,
-    ['overwritten', 'term', 'known committed up to here', 'no-op: a new leader’s empty entry'],
-  ],
+  [LONG, ['term', 'known committed to here']],
+  [DIVERGED, ['conflicting', 'term', 'known committed', 'no-op: a new leader’s empty entry']],
+  [`${DIVERGED}\nheal\nwait 1s`, ['overwritten', 'term', 'known committed', 'no-op: a new leader’s empty entry']],
   [
     `${LED}\n${writes(2)}\nwait 200ms\nsnapshot S1\nsnapshot S2\nsnapshot S3\nwrite y = 1`,
-    ['snapshot, with its last index and term', 'term', 'known committed up to here'],
+    ['term', 'known committed to here'],
   ],
   ['logs 1 1 | 1 1 | 1', ['not known to be committed', 'term']],
   ['servers 3\nwait 1ms', []],

@@ -24,7 +24,7 @@ test('equal replicas show the same keys', async () => {
 test('a poster keeps its client outside a full ring', async () => {
   const { recording, attributes } = await record('servers 9\nelect S1\nwrite x = 1 as alice\n> End.');
   const texts = all(parseHtml(firstViewOf(recording, attributes, [], 'en').poster), 'text');
-  const y = (name: string) => Number(texts.find((text) => textContent(text) === name)?.attribs.y);
+  const y = (name: string) => Number(texts.find((text) => textContent(text).endsWith(name))?.attribs.y);
   expect(y('alice')).toBeLessThan(y('S9'));
 });
 
@@ -37,7 +37,7 @@ test('clients have their replies, and three Chinese characters fit into a server
   const texts = await textsOf(
     'servers 节点一 节点二 节点三; elect 节点一; isolate 节点一; elect 节点二; write x = 1 to 节点一 as alice; write x = 2 to 节点二 as bob',
   );
-  expect(texts).toEqual(expect.arrayContaining(['节点一', '节点二', '节点三', 'alice', 'bob']));
+  expect(texts).toEqual(expect.arrayContaining(['节点一', '节点二', '节点三', 'client alice', 'client bob']));
   expect(texts).not.toContain('节一');
   expect(texts.join(' ')).toMatch(/put x = 1 → (?!OK)/);
   expect(texts.join(' ')).toContain('put x = 2 → OK');
@@ -53,6 +53,6 @@ test.each([
   const { size, poster } = firstViewOf(recording, attributes, [], 'en');
   const [ring] = all(parseHtml(poster), '.raft-ring svg');
   const height = /ring-(\d+)/.exec(size['baked-size'] ?? '')?.[1];
-  expect(poster).toContain(`viewBox="0 0 330 ${height}"`);
+  expect(poster).toContain(`viewBox="0 0 319 ${height}"`);
   expect(ring && textContent(ring)).toMatch(/term 1.*client/s);
 });

@@ -55,14 +55,15 @@ export function drawRing(scene: Scene, width: number): Block {
   const hasLongNames = hasLongName(serverNames(frame.header.servers, t));
   const least = minimumSize(new Set([...groups.flat(), ...(room?.servers ?? [])]).size, width).height;
   const parts = { width, membership, table };
-  if (!room)
-    return drawOn(scene, withMargin(layOutInPost({ ...plan, height: least, hasLongNames })), parts, true).block;
-
-  // A poster has the stage of its figure. Labels reach beyond that only if they need to, because the poster is then scaled down.
-  const height = Math.min(MAX_RING, least + room.table);
-  const ring = layOutInPost({ ...plan, height, hasLongNames, below: room.table, reserved: finalServers(run) });
-  const stage = { ...ring, height: ring.height - (table.height && table.height + GAP) };
-  const inside = drawOn(scene, stage, parts);
+  // A poster has the stage of its figure. Labels reach beyond the stage only if they need to, because a poster is then
+  // scaled down, and a picture grows.
+  const stageOf = (below: number) => {
+    const height = Math.min(MAX_RING, least + below);
+    const ring = layOutInPost({ ...plan, height, hasLongNames, below, reserved: finalServers(run) });
+    return { ...ring, height: ring.height - (table.height && table.height + GAP) };
+  };
+  const stage = room ? stageOf(room.table) : layOutInPost({ ...plan, height: least, hasLongNames });
+  const inside = drawOn(scene, stage, parts, !room);
   const beyond = inside.misfits > 0 && drawOn(scene, withMargin(stage), parts, true);
   return (beyond && beyond.misfits < inside.misfits ? beyond : inside).block;
 }
