@@ -40,8 +40,8 @@ function moveAnchors(language: Language): void {
     document.getElementById(name)?.removeAttribute('id');
     document.querySelector(`.landing[lang|="${language}"] > .${name}`)?.setAttribute('id', name);
   }
-  // The browser has not scrolled if the section was hidden.
-  if (scrollY === 0 && location.hash) document.getElementById(location.hash.slice(1))?.scrollIntoView();
+  // The browser has not scrolled if the section was hidden. `scrollIntoView` would also scroll the page around an iframe.
+  if (scrollY === 0) scrollTo(0, document.getElementById(location.hash.slice(1))?.getBoundingClientRect().top ?? 0);
 }
 
 /** The figure gets a copy of the page's poster, and a tap that the poster holds as the focus. The page's own is hidden meanwhile. */

@@ -1,6 +1,7 @@
 // Access to the markup that tools/scripts/site/lesson-pages/ writes.
 
 import type { Language } from '../../src/i18n/index.js';
+import { scrollWithinDocument } from '../../src/util/scroll.js';
 import { WORDS } from './words.js';
 
 export const language: Language = document.documentElement.lang.startsWith('zh') ? 'zh' : 'en';
@@ -32,7 +33,7 @@ export function reveal(...elements: (Element | null | undefined)[]): void {
   const scrollers = all('.reading, .text');
   for (const element of elements) {
     if (!element?.checkVisibility()) continue;
-    element.scrollIntoView({ block: 'nearest' });
+    scrollWithinDocument(element);
     for (const scroller of scrollers.filter((one) => one.contains(element)))
       scroller.scrollTop -= Math.max(0, scroller.getBoundingClientRect().top - element.getBoundingClientRect().top);
   }

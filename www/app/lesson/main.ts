@@ -3,7 +3,7 @@
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { hasModifier, isComposing } from '../../src/util/key-event.js';
 import { parseHash } from './address.js';
-import { all, markMore, one } from './dom.js';
+import { all, markMore, one, reveal } from './dom.js';
 import { Lesson } from './lesson.js';
 
 /** Fields, menus, the logs and the charts. */
@@ -22,6 +22,8 @@ function start(lesson: Lesson): void {
   };
   onClick('.controls .next', () => lesson.next());
   onClick('.controls .back', () => lesson.back());
+  const answer = one<HTMLDetailsElement>('.short-answer');
+  answer.addEventListener('toggle', () => reveal(answer.open ? answer : null));
   onClick('.skip-ahead', () => lesson.showOutcomes());
   onClick('.left-story button', () => lesson.backToStory());
   onClick('[data-rule]', ({ rule }) => lesson.switchRule(rule === 'on'));

@@ -91,6 +91,7 @@ ${ruleSwitch(context)}
 <div class="text">
 <p class="failure">${t.cannotRun}</p>
 <p class="question">${context.reading([])(question)}</p>
+${shortAnswer(context)}
 ${outline(context)}
 ${runKeys(placed)
   .map((key) => runSection(context, key))
@@ -170,6 +171,12 @@ function outline(context: Context): string {
   ] as const;
   const items = rows.map(([name, verb, text]) => (text ? `<dt>${icon(name)}${verb}</dt><dd>${text}</dd>` : ''));
   return `<dl class="outline">${items.join('')}</dl>`;
+}
+
+/** For a reader who has come with the question. */
+function shortAnswer({ t, lesson, reading }: Context): string {
+  const { takeaway } = lesson.runs.main as LessonRun;
+  return `<details class="short-answer"><summary>${t.showAnswer}</summary><p>${reading([takeaway])(takeaway)}</p></details>`;
 }
 
 function variantTitle({ t, plain, scenario, lesson }: Context, name: string): string {

@@ -20,6 +20,7 @@ import type { Store } from '../../../state/store.js';
 import { Workbench } from '../../../state/workbench.js';
 import type { Mount, PanelContext } from '../../../ui/panel.js';
 import { adopt } from '../../../ui/sheet.js';
+import { scrollWithinDocument } from '../../../util/scroll.js';
 import { actions } from './actions.js';
 import { actorOf } from './actor.js';
 import { boardOf } from './board.js';
@@ -90,7 +91,7 @@ class ChallengeShell {
     session.begin();
     this.playground.highlight('prose', highlightOf(session));
     this.playground.refresh();
-    if (session.state.link && linkedMoves(session.name)) this.#root.host.scrollIntoView({ block: 'nearest' });
+    if (session.state.link && linkedMoves(session.name)) scrollWithinDocument(this.#root.host);
   }
 
   /** Reloads the challenge if the URL's hash names other moves. Following a link to the same page does not reload the page. */
