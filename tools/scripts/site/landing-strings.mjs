@@ -14,10 +14,10 @@ const en = {
   course: {
     title: 'Follow the course',
     lessons: (/** @type {number} */ count) => `${count} short lessons`,
-    puzzles: (/** @type {number} */ count) => `${count} puzzles`,
+    puzzles: (/** @type {number} */ count) => `${count} puzzles between them`,
     chapter: (/** @type {number} */ number) => `Chapter ${number}`,
     /** @type {(count: string, total: number) => string} */
-    progress: (count, total) => `${count} of ${total} finished`,
+    progress: (count, total) => `${count} of ${total} parts finished`,
     puzzle: 'Puzzle',
     finished: 'finished',
     start: 'Start the course',
@@ -86,9 +86,9 @@ const zh = {
   course: {
     title: '跟着课程学',
     lessons: (count) => `${count} 节短课`,
-    puzzles: (count) => `${count} 道谜题`,
+    puzzles: (count) => `穿插 ${count} 道谜题`,
     chapter: (number) => `第 ${number} 章`,
-    progress: (count, total) => `已完成 ${count} / ${total}`,
+    progress: (count, total) => `已完成 ${count} / ${total} 关`,
     puzzle: '谜题',
     finished: '已完成',
     start: '开始第一课',

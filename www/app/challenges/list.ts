@@ -35,7 +35,7 @@ export class ListView implements View {
     const onPath = path.flatMap((stop) => puzzles.filter(({ id }) => id === stop.id));
     const next = nextOf(onPath, results) ?? nextOf(puzzles, results) ?? nextOf(tasks, results);
     const progress = (entries: Entry[]) =>
-      html`<small class="progress">${t.progress(entries.filter(({ id }) => results.has(id)).length, entries.length)}</small>`;
+      html`<small class="progress">${t.progress(entries.filter(({ id }) => results.has(id)).length, entries.length, entries === puzzles ? 'puzzles' : 'tasks')}</small>`;
     const begun = new Set(attempts.refresh().map(({ challenge }) => challenge));
     const item = (entry: Entry, note: string) => entryItem(t, entry, note, results.get(entry.id), begun.has(entry.id));
     const content = html`

@@ -35,7 +35,7 @@ test('the landing page shows a cluster and the progress, and the search finds a 
   await landing(page).locator('[part~="node"]').first().waitFor();
   await expect.poll(() => start.textContent()).toBe('Continue: Leader election');
   await expect.poll(() => start.getAttribute('href')).toContain(`learn/${core[2]}.html`);
-  await expect.poll(() => landing(page).locator('.progress').textContent()).toBe('2 of 22 finished');
+  await expect.poll(() => landing(page).locator('.progress').textContent()).toBe('2 of 22 parts finished');
 
   const field = page.getByRole('combobox', { name: 'Search the site' });
   await field.fill('split brain');
