@@ -58,7 +58,7 @@ test.each([680, 810])('a frame of %i × 600 shows all five logs', async (width) 
 
 test('the actions fit into a low element in a tall window', async () => {
   const element = await open('raft-playground', 1000, 900, 'raft-playground { height: 420px }');
-  const more = element.getByRole('button', { name: 'More', exact: true });
+  const more = element.getByRole('button', { name: 'Tools', exact: true });
   await expect.poll(async () => (await boxOf(more.locator('.icon'))).height).toBeGreaterThan(15);
   const bar = await boxOf(element.locator('.tool-row'));
   await expect.poll(async () => (await boxOf(more)).bottom).toBeLessThan(bar.bottom);

@@ -70,7 +70,7 @@ test.for(CASES)('$name at $width px: nothing moves, and no label touches anythin
     expect(final).toEqual(expect.arrayContaining(await places()));
     await expect(collisions(page)).resolves.toEqual([]);
     const servers = await page.locator('[data-server]').count();
-    await expect(page.locator('.pill.term').getByText(/^term \d$/).count()).resolves.toBe(servers);
+    await expect.poll(() => page.locator('.pill.term').getByText(/^term \d$/).count()).toBe(servers);
   }
 });
 

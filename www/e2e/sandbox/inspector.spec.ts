@@ -177,7 +177,8 @@ test('the inspector separates disk from memory, and shows every field of an RPC'
   await element.getByRole('heading', { name: `Server ${leader} · Leader` }).waitFor();
   await element.evaluate((node: Node, server) => node.cluster?.act({ type: 'setDiskLatency', server, ms: 50 }), leader);
   await element.getByRole('button', { name: 'Server menu' }).click();
-  for (const name of ['More', 'Append an entry']) await element.getByRole('menuitem', { name }).click();
+  for (const name of ['Pause, snapshot, inspect', 'Append an entry'])
+    await element.getByRole('menuitem', { name }).click();
   await expect
     .poll(() => fields('[data-kept="memory"]'))
     .toContainEqual(expect.stringMatching(/index 2, term \d not on disk/));

@@ -38,7 +38,7 @@ test('the line follows each of the five actions, a crash and a restart', async (
   const { problems } = await open();
   await expect
     .poll(() => element.locator('.tool-row button:not(.option):visible').allInnerTexts())
-    .toEqual(['Write', 'Read', 'Partition', 'Add server', 'Snapshot', 'More']);
+    .toEqual(['Write', 'Read', 'Partition', 'Add server', 'Snapshot', 'Tools']);
   await electS1();
   const stage = await element.locator('.stage').boundingBox();
   for (const [control, sentence] of [

@@ -142,7 +142,7 @@ test('the request form opens with its value selected, so that typing and Enter s
 test('on a touch screen, the request form gives the focus to Send', async () => {
   ({ page } = await site.visit(CLUSTER, { viewport: { width: 390, height: 664 }, hasTouch: true }));
   element = await ready(page);
-  await button('More').tap();
+  await button('Tools').tap();
   await button('Client request').tap();
   await button('Send').and(page.locator(':focus')).waitFor();
 });
@@ -152,7 +152,7 @@ test('each form takes the focus, and letters are shortcuts only once it is close
   const hash = async () => (await position(element)).hash;
   const before = await hash();
   for (const name of ['Edit the request x=1', 'Sides', 'Network', 'Membership', 'Set logs']) {
-    if (!(await button(name).isVisible())) await button('More').click();
+    if (!(await button(name).isVisible())) await button('Tools').click();
     await button(name).click();
     const form = element.locator('.tool-sheet:focus-within');
     if (name === 'Set logs') await form.getByRole('textbox').and(page.locator(':focus')).waitFor();

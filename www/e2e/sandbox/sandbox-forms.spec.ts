@@ -10,7 +10,7 @@ const site = useSite();
 
 async function openForm({ element, button }: SandboxPage, name: string): Promise<DOMRect> {
   if (name === 'Client request') await openRequestForm(element);
-  else for (const label of ['More', name]) await button(label).click();
+  else for (const label of ['Tools', name]) await button(label).click();
   return boxOf(element.getByRole('region', { name }));
 }
 
@@ -95,7 +95,7 @@ test.each([1366, 390])("at %i px, Inspect opens the server's menu, and gets the 
   await button('Server menu').and(page.locator(':focus')).press('Enter');
   await item('Crash').and(page.locator(':focus')).waitFor();
   await item('Send heartbeat').waitFor();
-  await item('More').click();
+  await item('Pause, snapshot, inspect').click();
   await item('Pause server').click();
   await button('Server menu').click();
   await item('Resume').waitFor();

@@ -28,7 +28,7 @@ async function open(width = 1366, height = 660, path = CLUSTER, options: VisitOp
 
 async function openSheet(name: string) {
   if (name === 'Client request') await openRequestForm(element);
-  else for (const label of ['More', name]) await button(label).click();
+  else for (const label of ['Tools', name]) await button(label).click();
 }
 
 const boxOf = (part: Locator) => part.evaluate((node) => node.getBoundingClientRect().toJSON() as DOMRect);
@@ -74,7 +74,7 @@ test.each([
 
 test.each([610, 660, 900])('at a height of %i px, opening a form moves no button of the toolbar', async (height) => {
   await open(1366, height, '#scenario=joint-consensus');
-  const bottom = async () => (await boxOf(button('More'))).bottom;
+  const bottom = async () => (await boxOf(button('Tools'))).bottom;
   await element.locator('[data-server="2"]').press('m');
   await element.locator('.tool-sheet').waitFor();
   const card = element.locator('.tool-row');

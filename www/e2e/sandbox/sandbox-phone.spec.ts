@@ -84,7 +84,7 @@ test.each([SANDBOX, 'embed-builder.html', 'build.html'])(
     const { page } = await site.visit(path, PHONE);
     if (path === SANDBOX) {
       const element = await ready(page);
-      await element.getByRole('button', { name: 'More', exact: true }).click();
+      await element.getByRole('button', { name: 'Tools', exact: true }).click();
       await element.locator('[data-sheet="request"]').click();
     }
     await page.locator('.write input, .cm-content').first().waitFor({ state: 'attached' });

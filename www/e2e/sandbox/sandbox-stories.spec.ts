@@ -75,7 +75,7 @@ test('a server joins and gets its vote, and a joint configuration removes anothe
     'a configuration that makes S6 a voter',
     'the change that makes S6 a voter is complete',
   );
-  await button('More').click();
+  await button('Tools').click();
   await element.locator('[data-sheet="membership"]').click();
   await element.getByRole('checkbox', { name: 'S3' }).uncheck();
   await element.locator('[data-do="changeVoters"]').click();

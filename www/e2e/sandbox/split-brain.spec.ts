@@ -40,7 +40,7 @@ test.for([1, 2, 3, 4, 5])('split brain has the same result if S%i leads first', 
   await expect.poll(bubble('C')).toContain('put x = 3 → OK');
   await why.waitFor();
 
-  await chooseAtOld('More', 'Read local state');
+  await chooseAtOld('Read local state');
   await expect.poll(bubble('B')).toContain('get x → 1 (stale)');
 
   await button('Heal').click();

@@ -151,11 +151,11 @@ function tabList(props: Props): TemplateResult {
 }
 
 /** Only the site's Sandbox can do without the notice, because its playback menu also leads back. */
-function hasBackNotice({ state, isSiteSandbox, hasActed }: Props): boolean {
+function hasBackNotice({ state, isSiteSandbox, isSiteLab, hasActed }: Props): boolean {
   const kept = state.stack.at(-1);
   if (!kept) return false;
   // A user who acts on a new run has accepted it.
-  return !(isSiteSandbox && (kept.isNoticeClosed || (kept.replacedBy === 'restart' && hasActed)));
+  return !((isSiteSandbox || isSiteLab) && (kept.isNoticeClosed || (kept.replacedBy === 'restart' && hasActed)));
 }
 
 function offerNotice({ text, label, accept, dismiss }: Offer, t: Strings): TemplateResult {
@@ -174,5 +174,5 @@ function backNotice(props: Props): TemplateResult {
   const replacedBy = hasBackNotice(props) && state.stack.at(-1)?.replacedBy;
   const button = html`<button type="button" class="small" data-do="come-back" @click=${() => dispatch({ name: 'back', detail: undefined })}>${backLabel(state.stack, t)}</button>`;
   const close = html`<button type="button" class="small ghost" title=${t.toolbar.dismissHint} aria-label=${t.toolbar.dismiss} @click=${() => dispatch({ name: 'closeBackNotice', detail: undefined })}>${actionIcon('close')}</button>`;
-  return html`<div class="visit" ?hidden=${!replacedBy}>${replacedBy ? html`<p>${t.runStack[replacedBy]}</p>${button}${props.isSiteSandbox ? close : nothing}` : nothing}</div>`;
+  return html`<div class="visit" ?hidden=${!replacedBy}>${replacedBy ? html`<p>${t.runStack[replacedBy]}</p>${button}${props.isSiteSandbox || props.isSiteLab ? close : nothing}` : nothing}</div>`;
 }

@@ -19,14 +19,19 @@ export function lazy<R extends Run>(load: () => Promise<{ mount: Mount<PanelStri
   };
 }
 
-/** Wraps the strings so that `happened` words a move's notes, and omits spare servers when it describes a partition, as the stage does. */
+/** Wraps the strings so that `happened` words a move's notes, and describes a partition without the servers that were spares then. */
 function hideSparesInEvents(t: PanelStrings, { store }: PanelContext<CoreStrings>): PanelStrings {
-  const isHidden = (server: number) => store.run !== null && isSpareIn(store.run.frame(), server);
+  const wasSpare = (event: object) => (server: number) => {
+    const { run } = store;
+    if (!run || server <= run.experiment.cluster.servers) return false;
+    const isPast = 'step' in event && Number(event.step) < run.frame().header.step;
+    return isSpareIn((isPast ? run.at(Number(event.step)) : run).frame(), server);
+  };
   return {
     ...t,
     happened: (event) =>
       t.moveNote(event) ??
-      t.happened(event.kind === 'acted' ? { ...event, data: withoutSpares(event.data, isHidden) } : event),
+      t.happened(event.kind === 'acted' ? { ...event, data: withoutSpares(event.data, wasSpare(event)) } : event),
   };
 }
 

@@ -1,6 +1,8 @@
 /** Strings of the form for client requests. */
 export const client = {
   name: 'Client',
+  empty: 'This field cannot be empty.',
+  tooLong: (limit: number): string => `Use at most ${limit} characters.`,
   nameHint: 'The client that sends the request. A new name creates a client.',
   operation: 'Operation',
   operationHint: 'cas is compare and set',

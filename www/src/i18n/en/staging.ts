@@ -18,7 +18,7 @@ export const staging = {
     elect: 'Make leader',
     replicate: 'Replicate only here',
     replicateNowhere: 'Replicate to nobody',
-    nextPage: 'More',
+    nextPage: 'Pause, snapshot, inspect',
     firstPage: 'Back',
   },
   electHint: 'Transfer leadership to this server, or let it start the next election',

@@ -3,6 +3,8 @@ import type { Strings } from '../index.js';
 /** 读者客户端请求的表单。 */
 export const client: Strings['form'] = {
   name: '客户端',
+  empty: '此项不能为空。',
+  tooLong: (limit: number): string => `最多 ${limit} 个字符。`,
   nameHint: '发出请求的客户端的名字；填新名字就多一个客户端',
   operation: '操作',
   operationHint: '“比较并设置”即 CAS',

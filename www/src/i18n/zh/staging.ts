@@ -17,7 +17,7 @@ export const staging: typeof english = {
     elect: '设为 Leader',
     replicate: '只复制到此节点',
     replicateNowhere: '不复制给任何节点',
-    nextPage: '更多',
+    nextPage: '暂停、快照、查看',
     firstPage: '返回',
   },
   electHint: '把领导权移交给此节点，或让它率先发起选举',

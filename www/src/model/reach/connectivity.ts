@@ -131,6 +131,11 @@ export class Connectivity {
     return isUp(server) && have >= need;
   }
 
+  /** Whether some server could win an election. */
+  canElect(): boolean {
+    return this.voters.some((voter) => this.canLead(voter));
+  }
+
   /** Whether `group` would elect the server. By default, `group` is the servers that it can reach. */
   canLead(server: FrameServer, group = this.reachedBy(server)): boolean {
     const configuration = this.configurationOf(server);

@@ -52,6 +52,9 @@ const REFUSALS = {
   noVoters: 'One voter must remain.',
   targetNotAVoter: 'Only a voter can become leader.',
   transferInProgress: 'The leader is handing over to another server.',
+  crashed: 'The server is down.',
+  paused: 'The server is paused.',
+  takingSnapshot: 'The server is still writing its last snapshot.',
   other: 'The server could not do that at this moment.',
 };
 
@@ -251,6 +254,9 @@ const ANSWERS_ZH: Record<Answer, string> = {
   unanswered: '没有响应',
 };
 const REFUSALS_ZH: typeof REFUSALS = {
+  crashed: '该节点已宕机。',
+  paused: '该节点已暂停。',
+  takingSnapshot: '该节点还在写上一个快照。',
   noLeader: '当时没有 Leader 来处理。',
   changePending: 'Leader 要先完成上一次变更。',
   nothingCommitted: '新 Leader 要先把一条自己的日志复制到多数派。',

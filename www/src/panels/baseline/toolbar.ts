@@ -13,10 +13,10 @@ export function toolbar({ words, run, dispatch, configure }: BaselineProps): Tem
     <form class="request" aria-label=${words.request} @submit=${submit}>
       <button name="kind" value="write" class="primary">${words.write}</button>
       ${(['read', 'append', 'delete'] as const).map((kind) => html`<button name="kind" value=${kind}>${words[kind]}</button>`)}
-      <label>${words.key}<input name="key" value="x" required maxlength="20" /></label>
-      <label>${words.value}<input name="value" value="9" maxlength="40" /></label>
-      <label title=${words.expectedHint}>${words.expected}<input name="expected" maxlength="40" /></label>
-      <label>${words.client}<input name="client" value="me" required maxlength="20" /></label>
+      <label>${words.key}<input name="key" value="x" required /></label>
+      <label>${words.value}<input name="value" value="9" /></label>
+      <label title=${words.expectedHint}>${words.expected}<input name="expected" /></label>
+      <label>${words.client}<input name="client" value="me" required /></label>
       <label>${words.sendTo}<select name="server"><option value="0">${words.anyServer}</option>${run.view().servers.map(({ id }) => html`<option value=${id}>S${id}</option>`)}</select></label>
       <button type="button" data-do="traffic" title=${words.trafficHint} aria-pressed=${traffic} @click=${() => configure({ traffic: !traffic })}>${words.traffic}</button>
     </form>`;

@@ -7,6 +7,7 @@ const STALE_READ_MS = 1_500;
 /** How long the ring leaves room for a voter table that has disappeared. This outlasts an election. */
 export const TABLE_ROOM_MS = 600;
 
-/** Whether a request is still pending, or was answered a moment ago. */
-export const isRecent = ({ operation, stale }: ClientFact, timeMs: number): boolean =>
+/** Whether a request is still pending, or was answered a moment ago. One that reached no server is left to the sentence. */
+export const isRecent = ({ operation, server, stale }: ClientFact, timeMs: number): boolean =>
+  (server !== null || operation.outcome !== 'failed') &&
   timeMs - (operation.returnedMs ?? timeMs) <= (stale ? STALE_READ_MS : ANSWER_MS);

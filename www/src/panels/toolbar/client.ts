@@ -12,6 +12,8 @@ type Mode = (typeof MODES)[number];
 /** Who asks unless another name is chosen, and names that are offered beside those of the scenario. */
 const DEFAULT_CLIENT = 'A';
 const OFFERED = [DEFAULT_CLIENT, 'B', 'C'];
+/** The engine takes this many characters of any script. */
+const MAX_LENGTH = 2_000;
 const UNSET = '∅';
 
 export interface ClientState {
@@ -40,7 +42,7 @@ export class ClientView extends View {
     super(host);
     this.root.addEventListener('submit', (event) => {
       event.preventDefault();
-      this.send(this.#operation, this.#typedClient());
+      if (this.isValid()) this.send(this.#operation, this.#typedClient());
     });
   }
 
@@ -54,9 +56,9 @@ export class ClientView extends View {
     const names = [...new Set([...OFFERED, ...state.known])];
     render(
       html`
-        <form class="write" aria-label=${t.writeLabel}>
+        <form class="write" novalidate aria-label=${t.writeLabel}>
           <label title=${words.nameHint}><span>${words.name}</span>
-            <input class="client-name" name="client" list="${id}-names" .value=${this.#client} maxlength="24" autocomplete="off" spellcheck="false" required @change=${this.#onName} /></label>
+            <input class="client-name" name="client" list="${id}-names" .value=${this.#client} autocomplete="off" spellcheck="false" required @change=${this.#onName} /></label>
           <datalist id="${id}-names">${names.map((name) => html`<option value=${name}></option>`)}</datalist>
           ${this.#select('operation', words.operation, OPERATIONS, operation, words.operations, words.operationHint)}
           ${operation === 'get' ? this.#select('mode', words.mode, MODES, this.#mode, words.modes, words.modeHint[this.#mode]) : nothing}
@@ -90,7 +92,7 @@ export class ClientView extends View {
 
   #field(name: string, label: string, value: string, required: boolean, hint = label): TemplateResult {
     return html`<label title=${hint}><span>${label}</span>
-      <input id="${this.id}-${name}" name=${name} value=${value} maxlength="24" autocomplete="off" spellcheck="false" ?required=${required} /></label>`;
+      <input id="${this.id}-${name}" name=${name} value=${value} autocomplete="off" spellcheck="false" ?required=${required} /></label>`;
   }
 
   #answer(op: OperationView): TemplateResult {
@@ -124,6 +126,22 @@ export class ClientView extends View {
   /** The server that a request names, or 0. */
   target(operation: Operation): number {
     return this.#server || (operation === 'get' && this.#mode === 'follower' ? 0 : (this.#state?.leader ?? 0));
+  }
+
+  /** The write that the form shows, if it shows one. */
+  get typedWrite(): Write | undefined {
+    return this.#operation === 'put' ? { key: this.#text('key'), value: this.#text('value') } : undefined;
+  }
+
+  /** Shows a message beside the first field that cannot be sent. The form must be open. */
+  isValid(): boolean {
+    const { empty, tooLong } = this.t.form;
+    return [...this.root.querySelectorAll('input')].every((input) => {
+      const { length } = input.value.trim();
+      input.setCustomValidity(length > MAX_LENGTH ? tooLong(MAX_LENGTH) : input.required && !length ? empty : '');
+      input.oninput = () => input.setCustomValidity('');
+      return input.reportValidity();
+    });
   }
 
   /** Sends a write to the form's server. */

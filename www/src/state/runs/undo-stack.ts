@@ -14,7 +14,7 @@ export interface Done {
   branch: number;
   /** The membership change that was in progress before it. */
   goal?: MembershipGoal | null;
-  /** It started or stopped a membership change, whose requests are made later. */
+  /** Undo continues on a new branch: it started or stopped a membership change, or was a search that the user interrupted. */
   setsGoal?: boolean;
 }
 
@@ -60,10 +60,15 @@ export class UndoStack {
     this.follow(run);
     const before = momentOf(run);
     const outcome = action();
-    this.#done.push({ ...goals, before, branch: momentOf(run).branch });
+    this.add({ ...goals, before, branch: momentOf(run).branch });
+    return outcome;
+  }
+
+  /** Records something that has been done already. */
+  add(done: Done): void {
+    this.#done.push(done);
     this.#done.splice(0, this.#done.length - MAX_UNDO);
     this.#undone.length = 0;
-    return outcome;
   }
 
   /** Marks undone actions as done again once playback has passed them, so that they can be undone again. */

@@ -31,7 +31,7 @@ export const shortcuts = {
         ['M', 'Put the focused or selected server on that side'],
         ['L', 'Edit a link: cut, latency, loss'],
         ['H', 'Heal all links'],
-        ['W', 'Send the request of More → Request; at first a write'],
+        ['W', 'Send the request of Tools → Request; at first a write'],
         ['Q', 'Show or hide the quorums'],
         ['Y', 'Explain the selection, and why nothing is happening'],
       ],

@@ -1,7 +1,7 @@
 /** Strings of the Sandbox's toolbar. */
 export const toolbar = {
   label: 'Actions',
-  more: 'More',
+  more: 'Tools',
   write: 'Write',
   writeHint: (key: string, value: string): string => `Write ${key} = ${value}`,
   read: 'Read',
@@ -30,9 +30,11 @@ export const toolbar = {
   sides: 'Sides',
   chooseSides: 'Choose partition sides',
   dismiss: 'Dismiss',
-  dismissHint: 'Dismiss. You can still go back from the playback menu.',
+  dismissHint: 'Dismiss. You can still go back from the Sandbox’s playback menu.',
   inFlight: (messages: number): string => `${messages} in flight`,
   inFlightHint: 'Pause, and choose a message to deliver or drop',
+  electing: 'The servers will now elect a leader.',
+  playToElect: 'Press Play to let the servers elect a leader.',
   suggestion: 'Press Write, then select the leader and crash it. Does the write survive?',
   nowCrash: (leader: string): string => `Now select the leader, ${leader}, and crash it.`,
   survived: 'The write survived, because a majority had it.',

@@ -3,7 +3,7 @@ import type { Strings } from '../../index.js';
 /** 沙盒的工具栏。 */
 export const toolbar: Strings['toolbar'] = {
   label: '操作',
-  more: '更多',
+  more: '工具',
   write: '写入',
   writeHint: (key, value) => `写入 ${key} = ${value}`,
   read: '读取',
@@ -30,6 +30,8 @@ export const toolbar: Strings['toolbar'] = {
   dismissHint: '隐藏提示，之后仍可从回放菜单返回。',
   inFlight: (messages: number): string => `${messages} 条在途`,
   inFlightHint: '暂停，选择要送达或丢弃的消息',
+  electing: '各节点即将选出 Leader。',
+  playToElect: '点“播放”，让各节点选出 Leader。',
   suggestion: '先点“写入”，再选中 Leader 让它宕机。数据会丢吗？',
   nowCrash: (leader) => `现在选中 Leader ${leader}，让它宕机。`,
   survived: '数据没有丢，因为多数派存有副本。',

@@ -349,7 +349,7 @@ class AuthorPanel {
     const { times, trial, editor } = this.#checker;
     const rows = lastRows(draft.script, (step, at): Row => {
       const moves = ([-1, 1] as const).filter((by) => canMove(draft, at, by));
-      const shown = step.do ? { ...step, do: withoutSpares(step.do, (server) => staysSpare(draft, server)) } : step;
+      const shown = step.do ? { ...step, do: withoutSpares(step.do, (server) => staysSpare(draft, server, at)) } : step;
       return { at, step: shown, timeMs: times[at] ?? step.atMs ?? null, isFixed: false, moves };
     });
     return { scenario: draft, rows, trial, exports: this.#exports(draft), editor };

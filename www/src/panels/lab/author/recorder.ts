@@ -35,7 +35,14 @@ export class Recorder {
     const happened = this.#happened(cluster).filter((one) => !isLeft(one));
     const rows = lastRows(
       happened,
-      (one, at): Row => ({ at, step: told(one), timeMs: one.timeMs, isFixed: 'do' in one, moves: [] }),
+      (one, at): Row => ({
+        at,
+        step: told(one),
+        timeMs: one.timeMs,
+        runStep: one.step,
+        isFixed: 'do' in one,
+        moves: [],
+      }),
     );
     return { rows, scriptLines: cluster.experiment.script.length };
   }

@@ -6,6 +6,8 @@ import type { Action, Condition, Scenario, ScriptStep, Words } from '../../../mo
 
 /** A line of the script, and when it is done. */
 export interface Row {
+  /** While recording: the step of the run at which it was done. */
+  runStep?: number | undefined;
   /** Its place in the script or among what was recorded, from 0. */
   at: number;
   step: ScriptStep;
@@ -50,10 +52,10 @@ export function stepList(rows: readonly Row[], host: StepsHost): TemplateResult 
     </ol>`;
 }
 
-function one({ at, step, timeMs, isFixed, moves }: Row, isLast: boolean, host: StepsHost): TemplateResult {
+function one({ at, step, runStep, timeMs, isFixed, moves }: Row, isLast: boolean, host: StepsHost): TemplateResult {
   const { words, command, remove, move } = host;
   const { caption } = step;
-  const said = sentences({ step, isFixed }, isLast, host);
+  const said = sentences({ step, runStep, isFixed }, isLast, host);
   return html`
     <li class="author-step ${step.do ? 'does' : step.expect || step.expectOff ? 'claims' : 'says'}" data-step=${at}>
       <span class="when">${timeMs === null ? (step.afterMs === undefined ? '' : words.after(step.afterMs)) : words.at(timeMs)}</span>
@@ -77,7 +79,7 @@ function one({ at, step, timeMs, isFixed, moves }: Row, isLast: boolean, host: S
 }
 
 function sentences(
-  { step, isFixed }: Pick<Row, 'step' | 'isFixed'>,
+  { step, runStep, isFixed }: Pick<Row, 'step' | 'runStep' | 'isFixed'>,
   isLast: boolean,
   { t, words }: StepsHost,
 ): (string | TemplateResult)[] {
@@ -85,7 +87,10 @@ function sentences(
   const told = (condition: Condition): string => words.condition(condition) ?? JSON.stringify(condition);
   const said: (string | TemplateResult)[] = [];
   if (when) said.push(html`<span class="quiet">${words.waits(told(when))}</span>`);
-  if (action) said.push(isFixed ? t.happened({ kind: 'acted', data: action, server: null }) : t.action(action));
+  if (action)
+    said.push(
+      isFixed ? t.happened({ kind: 'acted', data: action, server: null, ...{ step: runStep } }) : t.action(action),
+    );
   if (expect) said.push(html`✓ ${words.claims(told(expect))}`);
   if (expectOff) said.push(html`✓ ${words.claimsOff(told(expectOff))}`);
   if (meanwhile ?? meanwhileOff) said.push(html`✓ ${words.meanwhile(told((meanwhile ?? meanwhileOff) as Condition))}`);
@@ -117,9 +122,9 @@ export function textOf(event: Event): string {
   return (event.target as HTMLInputElement | HTMLTextAreaElement).value;
 }
 
-/** Whether a server of a scenario is a spare that its script never adds. */
-export function staysSpare({ cluster, script = [] }: Scenario, server: number): boolean {
+/** Whether a server of a scenario is a spare that the lines before `line` do not add. */
+export function staysSpare({ cluster, script = [] }: Scenario, server: number, line?: number): boolean {
   const adds = (action?: Action) =>
     action?.type === 'changeMembership' && Object.values(action).flat().includes(server);
-  return server > cluster.servers && !script.some((step) => adds(step.do));
+  return server > cluster.servers && !script.slice(0, line).some((step) => adds(step.do));
 }

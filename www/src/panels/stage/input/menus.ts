@@ -41,7 +41,7 @@ export interface MenuContext {
 
 /**
  * The menu of a server, a message or a link; `null` if that no longer exists. Items that do not apply are disabled and
- * not removed, so that the others keep their positions.
+ * not removed, so that the others keep their positions. Only the short first page of the site's Sandbox leaves them out.
  */
 export function buildMenu(selection: Selection, context: MenuContext): MenuContent | null {
   const { run, t, dispatch, hasPanels, design } = context;
@@ -135,17 +135,20 @@ export function buildMenu(selection: Selection, context: MenuContext): MenuConte
         ...named('crash', 'restart', 'resume', 'isolate', 'reconnect'),
         ...(role === ROLE.leader ? [act('heartbeat', { type: 'heartbeat', server }, down)] : named('timeout')),
       ],
+      requests,
+      // These come and go during playback, so they are last.
       [
+        ...named('remove', 'addLearner'),
         stagingItem('elect', 'elect', electHint),
-        ...named('write', 'read'),
         stagingItem(role === ROLE.leader ? 'replicateNowhere' : 'replicate', 'replicate', replicateHint),
       ],
-      named('remove', 'addLearner'),
-    ];
+    ]
+      .map((group) => group.filter(({ disabled }) => !disabled))
+      .filter(({ length }) => length > 0);
     const proposal: Action = { type: 'propose', server, command: t.proposal(lastIndex + 1) };
     const rest = [
       named('pause'),
-      [...named('readLocal'), act('propose', proposal, { disabled: down.disabled || role !== ROLE.leader })],
+      [act('propose', proposal, { disabled: down.disabled || role !== ROLE.leader })],
       named('snapshot'),
       ...inPanels(why, more),
     ].filter(({ length }) => length > 0);

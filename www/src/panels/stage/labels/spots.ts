@@ -73,7 +73,7 @@ export function* termSpots(
   const away = place.above ? 1 : -1;
   const [top] = geometry.places.values();
   yield [{ ...size, x: place.x + out * (reach + size.width / 2), y: place.y - (place === top ? 5 : 0) }];
-  yield [onStage({ ...size, x: place.x + out * 20, y: place.y + away * (reach + size.height / 2) }, geometry)];
+  yield [onStage({ ...size, x: place.x + out * 24, y: place.y + away * (reach + size.height / 2) }, geometry)];
   yield* around(place, [reach], size, away, geometry);
 }
 

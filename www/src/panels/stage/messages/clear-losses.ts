@@ -4,6 +4,7 @@ import type { Loss } from '../../../model/stage-facts.js';
 import { type Geometry, lane } from '../geometry/geometry.js';
 import { between, distance } from '../geometry/walls.js';
 import type { LossMark } from '../marks/loss-mark.js';
+import { lookOf } from '../marks/message-mark.js';
 import type { Flight } from './flights.js';
 
 /** The distance at which a cross is clear of a message, in half heights of a message. */
@@ -13,7 +14,7 @@ const STOPS = Array.from({ length: 21 }, (_, i) => i / 20);
 
 /**
  * Moves each loss along its link until it is clear of the messages in flight, as little as possible. During playback,
- * `before` has the marks of the last frame, which stay where they are.
+ * `before` has the marks of the last frame, which stay where they are. Of a leader's heartbeats that a cut has stopped, one is kept.
  */
 export function clearLosses(
   losses: readonly Loss[],
@@ -22,7 +23,10 @@ export function clearLosses(
   before: readonly LossMark[] = [],
 ): Loss[] {
   const gap = CLEARANCE * geometry.message;
-  return losses.map((loss) => {
+  const isCutHeartbeat = (loss: Loss) => loss.why === 'cut' && lookOf(loss).shape === 'heart';
+  const isShown = (loss: Loss) =>
+    !isCutHeartbeat(loss) || loss === losses.findLast((other) => other.from === loss.from && isCutHeartbeat(other));
+  return losses.filter(isShown).map((loss) => {
     const { message, from, to, why, progress } = loss;
     // These belong at the wall or the server that stopped them.
     if (why === 'cut' || why === 'crashed' || !geometry.places.has(from) || !geometry.places.has(to)) return loss;
