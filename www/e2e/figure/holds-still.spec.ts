@@ -11,9 +11,12 @@ const site = useSite();
 /** `; ` separates lines, and `>` is a caption. */
 const STORIES = {
   failover: 'servers 3; allow crash write; elect S1; >; write x = 1; >; crash S1; >; elect S2; >',
-  joint: 'servers X1 Y1 Z1; elect X1; write x = 1; >; add Z2 as learner; >; change X1 Y1 Z2 nowait; wait for replication; >; crash Z1 Z2; >; write x = 2; >; restart Z2; >',
-  snapshot: 'servers 3; elect S1; write x = 1; crash S3; >; write y = 2; write x = 3; >; snapshot S1; >; restart S3 nowait; wait for InstallSnapshot; >; wait 200ms; write y = 4; >',
-  split: 'servers 5; elect S1; write x = 1; >; partition S1 S2 | S3 S4 S5; write x = 2 to S1 nowait; wait 30ms; >; elect S3; >; write x = 3 to S3 as B; >; heal; >; wait 200ms; >',
+  joint:
+    'servers X1 Y1 Z1; elect X1; write x = 1; >; add Z2 as learner; >; change X1 Y1 Z2 nowait; wait for replication; >; crash Z1 Z2; >; write x = 2; >; restart Z2; >',
+  snapshot:
+    'servers 3; elect S1; write x = 1; crash S3; >; write y = 2; write x = 3; >; snapshot S1; >; restart S3 nowait; wait for InstallSnapshot; >; wait 200ms; write y = 4; >',
+  split:
+    'servers 5; elect S1; write x = 1; >; partition S1 S2 | S3 S4 S5; write x = 2 to S1 nowait; wait 30ms; >; elect S3; >; write x = 3 to S3 as B; >; heal; >; wait 200ms; >',
   vote: 'servers 5; elect S1; >; crash S1; wait 100ms; >; split-vote S2 S3 | S4 S5; >; wait for timeout; >; wait for leader; >',
 };
 const CASES = Object.entries(STORIES).flatMap(([name, story]) => [680, 336].map((width) => ({ name, story, width })));
@@ -70,7 +73,14 @@ test.for(CASES)('$name at $width px: nothing moves, and no label touches anythin
     expect(final).toEqual(expect.arrayContaining(await places()));
     await expect(collisions(page)).resolves.toEqual([]);
     const servers = await page.locator('[data-server]').count();
-    await expect.poll(() => page.locator('.pill.term').getByText(/^term \d$/).count()).toBe(servers);
+    await expect
+      .poll(() =>
+        page
+          .locator('.pill.term')
+          .getByText(/^term \d$/)
+          .count(),
+      )
+      .toBe(servers);
   }
 });
 
@@ -81,10 +91,14 @@ test.for(CASES)('$name at $width px: the poster has its servers and commands in 
   await goTo(page, 2);
   const shown = await centres(page, ':is(.ring .name, .entry-text)');
   expect(shown.length).toBeGreaterThan(5);
-  expect(shown.filter((a) => !drawn.some((b) => a.text === b.text && Math.hypot(a.x - b.x, a.y - b.y) <= 5))).toEqual([]);
+  expect(shown.filter((a) => !drawn.some((b) => a.text === b.text && Math.hypot(a.x - b.x, a.y - b.y) <= 5))).toEqual(
+    [],
+  );
 });
 
-test('an overwritten command stays for one caption, and an answer until its server crashes', { tags: 'quick' }, async () => {
+test('an overwritten command stays for one caption, and an answer until its server crashes', {
+  tags: 'quick',
+}, async () => {
   const page = await openPost(site, textOf(`${STORIES.split}; crash S3; >`), 336);
   const struck = () => page.locator('.log-cell .overwritten').allTextContents();
   const answers = () => page.locator('[data-client-mark="B"]').count();

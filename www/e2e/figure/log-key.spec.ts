@@ -40,7 +40,9 @@ test.for([
   ['change S1 S2 S4', ['joint', 'term', 'commit', 'noop']],
 ] as const)('the key explains the texts that are shown (%#)', async ([lines, keys]) => {
   const page = await open(`start 1\n${LED}\n${lines}\nwait 200ms\n> Look.`, 680);
-  await expect.poll(() => page.locator('.log-key').evaluateAll((all) => all.map((one) => one.dataset.key))).toEqual(keys);
+  await expect
+    .poll(() => page.locator('.log-key').evaluateAll((all) => all.map((one) => one.dataset.key)))
+    .toEqual(keys);
 });
 
 test.each([

@@ -17,4 +17,3 @@ export async function openPost(site: Site, text: string, width: number, script =
   await page.goto(`${site.url}post.html`);
   return page;
 }
-

@@ -104,6 +104,11 @@ function cellText(term: string, texts: string[], { x, y, width, height }: Area, 
   const isLow = height < 20;
   return [
     label(term, x + 3, y + 6.5, { size: 11, anchor: 'start' }),
-    ...stacked(texts, centre + (isLow ? TERM_PX / 2 : 0), middle + (isLow ? 0 : Math.min(5, height / 6, height / 2 - size * 0.62)), size),
+    ...stacked(
+      texts,
+      centre + (isLow ? TERM_PX / 2 : 0),
+      middle + (isLow ? 0 : Math.min(5, height / 6, height / 2 - size * 0.62)),
+      size,
+    ),
   ];
 }
