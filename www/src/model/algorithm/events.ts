@@ -1,6 +1,7 @@
 // Maps each event to the rules that caused it. `messages.ts` handles the events that can only be explained with their request.
 
 import type { EventView } from '../../engine.js';
+import { countVoters } from '../cluster/majority.js';
 import { isSpareIn } from '../cluster/spares.js';
 import { causeOfExtraTimeout, isExtraTimeout } from '../events/extra-timeouts.js';
 import type { Place } from './anchors.js';
@@ -210,7 +211,11 @@ export function commitMajorityRow(
       if (message?.success && message.from === voter && message.index >= index) return true;
       return before.progress.some((peer) => peer.server === voter && peer.matchIndex >= index);
     };
-    return { index, holders: voters.filter(holds).sort((a, b) => a - b), voters: voters.length };
+    return {
+      index,
+      holders: voters.filter(holds).sort((a, b) => a - b),
+      counts: countVoters(before.configuration, holds),
+    };
   };
   return row('commitMajority', outcome, 'commitMajority', values, event);
 }

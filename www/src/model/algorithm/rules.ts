@@ -2,6 +2,7 @@
 
 import type { IgnoreReason, Refusal } from '../../engine/catalog/types.js';
 import type { MessageKind } from '../../engine.js';
+import type { VoterCount } from '../cluster/majority.js';
 import type { ExtraTimeoutCause } from '../events/extra-timeouts.js';
 import type { RuleName } from '../index.js';
 
@@ -68,8 +69,8 @@ export interface RuleValues {
   recordMatch: { follower: number; matchIndex: number };
   /** `from` is the previous `nextIndex`. `conflictTerm` is `null` if the follower's log is too short. */
   backUp: { follower: number; from: number; nextIndex: number; conflictIndex: number; conflictTerm: number | null };
-  /** `holders` are the voters known to store `index`, out of `voters`. */
-  commitMajority: { index: number; holders: number[]; voters: number };
+  /** `holders` are the voters known to store `index`. A joint configuration has two `counts`. */
+  commitMajority: { index: number; holders: number[]; counts: VoterCount[] };
   commitOwnTerm: { index: number; entryTerm: number; currentTerm: number };
   advanceCommit: { from: number; to: number };
 

@@ -58,8 +58,8 @@ const values: ValueWords = {
   sendEntries: ({ followers }) => `to ${serverList(followers)}`,
   recordMatch: ({ follower, matchIndex }) => `matchIndex[S${follower}] = ${matchIndex}`,
   backUp: ({ follower, from, nextIndex }) => `nextIndex[S${follower}] ${from} → ${nextIndex}`,
-  commitMajority: ({ index, holders, voters }) =>
-    `entry ${index} is known to be on ${holders.length} of ${count(voters, 'voter')}${holders.length > 0 ? `: ${serverList(holders)}` : ''}`,
+  commitMajority: ({ index, holders, counts }) =>
+    `entry ${index} is known to be on ${counts.map(({ of, have, voters }) => `${have} of ${count(voters.length, of === 'all' ? 'voter' : `${of} voter`)}`).join(' and ')}${holders.length > 0 ? `: ${serverList(holders)}` : ''}`,
   commitOwnTerm: ({ index, entryTerm, currentTerm }) =>
     `entry ${index} has term ${entryTerm} ${sign(entryTerm, currentTerm)} currentTerm ${currentTerm}`,
   advanceCommit: ({ from, to }) => `commitIndex ${from} → ${to}`,

@@ -50,8 +50,8 @@ const values: ValueWords = {
   sendEntries: ({ followers }) => `发给 ${serverList(followers)}`,
   recordMatch: ({ follower, matchIndex }) => `matchIndex[S${follower}] = ${matchIndex}`,
   backUp: ({ follower, from, nextIndex }) => `nextIndex[S${follower}] ${from} → ${nextIndex}`,
-  commitMajority: ({ index, holders, voters }) =>
-    `${voters} 个投票节点中有 ${holders.length} 个已确认保存了条目 ${index}${holders.length > 0 ? `：${serverList(holders)}` : ''}`,
+  commitMajority: ({ index, holders, counts }) =>
+    `${counts.map(({ of, have, voters }) => `${{ all: '', old: '旧配置的 ', new: '新配置的 ' }[of]}${voters.length} 个投票节点中有 ${have} 个`).join('、')}已确认保存了条目 ${index}${holders.length > 0 ? `：${serverList(holders)}` : ''}`,
   commitOwnTerm: ({ index, entryTerm, currentTerm }) =>
     `条目 ${index} 的任期 ${entryTerm} ${sign(entryTerm, currentTerm)} currentTerm ${currentTerm}`,
   advanceCommit: ({ from, to }) => `commitIndex ${from} → ${to}`,
