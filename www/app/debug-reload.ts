@@ -15,6 +15,8 @@ export function keepRustBreakpoints(): (element: RaftPlayground) => void {
       for (const element of document.querySelectorAll('raft-playground'))
         if (element.debugTarget?.breakpoints()?.stopsInRust) sessionStorage[KEY] = 1;
     });
+    // A page that returns from the back/forward cache has kept its own mode.
+    addEventListener('pageshow', ({ persisted }) => persisted && sessionStorage.removeItem(KEY));
   } catch {
     // Storage is forbidden, so the mode ends with the page.
   }
@@ -23,11 +25,9 @@ export function keepRustBreakpoints(): (element: RaftPlayground) => void {
     wasOn = false;
     const store = element.debugTarget.store?.() as Store;
     // `autoplay` and a restored session are about to call `play`, which has to wait for the debug engine.
-    let plays = false;
-    store.play = () => {
-      plays = true;
-    };
-    const loading = import('./debug-resume.js').finally(() => Reflect.deleteProperty(store, 'play'));
-    void store.report(loading.then((it) => it.resume(element, KEY, plays)));
+    store.hold(true);
+    void store.report(
+      import('./debug-resume.js').then((it) => it.resume(element, KEY)).finally(() => store.hold(false)),
+    );
   };
 }

@@ -28,7 +28,7 @@ export function warnIfFailed(cluster: Cluster, recorded: RecordedMove): void {
 /** Prints each kind of advice once. It never throws, and never changes the run. */
 export class Advice {
   readonly #target: DebugTarget;
-  readonly #given = new Set<keyof Advice>();
+  readonly #given = new Set<string>();
 
   constructor(target: DebugTarget) {
     this.#target = target;
@@ -53,6 +53,24 @@ export class Advice {
     this.#give(
       'afterSeek',
       `The run so far ends at step ${header.step}. raft.step(${missing}) goes on to step ${step}.`,
+    );
+  }
+
+  /** A callback of `forEach` or `map` gets two more arguments, which is no mistake. */
+  ignoredArgument(call: 'tick' | 'deliver' | 'drop', first: unknown, ignored: unknown[]): void {
+    const given = [first, ...ignored];
+    if (ignored.length !== 1 || !given.every((it) => typeof it === 'number' || typeof it === 'string')) return;
+    const [a, b] = given.map((it) => JSON.stringify(it));
+    const meant = call === 'tick' ? `tickServer(${a}, ${b})` : `${call}({ from: ${a}, to: ${b} })`;
+    const takes = call === 'tick' ? 'the milliseconds for all servers' : 'a message or its id';
+    this.#give(call, `raft.${call} takes only ${takes}, and ignores ${b}. Did you mean raft.${meant}?`);
+  }
+
+  afterReplay(cluster: Cluster): void {
+    if (!isManual(cluster)) return;
+    this.#give(
+      'afterReplay',
+      'This call replayed recorded steps, with their deliveries. To go on differently, call raft.cluster.fork() after raft.seek(): it starts a new branch.',
     );
   }
 
@@ -89,7 +107,7 @@ export class Advice {
     }
   }
 
-  #give(kind: keyof Advice, text: string): void {
+  #give(kind: string, text: string): void {
     if (this.#given.has(kind)) return;
     this.#given.add(kind);
     console.warn('%s', text);

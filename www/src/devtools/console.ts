@@ -181,7 +181,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
   /** The events that `work` adds. */
   const eventsOf = (work: () => void, isSilent = false): RaftEvent[] => {
     const run = target.cluster();
-    const since = run?.frame().header.events ?? 0;
+    const { events: since = 0, branch, headStep = 0 } = run?.frame().header ?? {};
     warnIfPaused({ isNewCall: true });
     work();
     if (!run || run !== target.cluster()) return [];
@@ -193,6 +193,8 @@ export function createConsole(target: DebugTarget): RaftConsole {
     // A seek from a paused debugger may have gone back.
     const total = Math.max(0, until - since);
     if (total > MAX_EVENTS) advice.eventsOmitted(since, events.length, total);
+    const isReplayed = (event: RaftEvent) => event.kind === 'delivered' && event.step <= headStep;
+    if (branch === run.frame().header.branch && events.some(isReplayed)) advice.afterReplay(run);
     if (!isSilent) summary.add(run, step, events, total);
     return events;
   };
@@ -200,6 +202,12 @@ export function createConsole(target: DebugTarget): RaftConsole {
   const drive = (name: keyof RaftConsole, work: (driver: Driver) => void) =>
     withExample(name, () => eventsOf(() => work(new Driver(target, cluster(), breakpoints())), name === 'manual'));
   const act = (name: keyof RaftConsole, action: (run: Cluster) => ActOutcome) => drive(name, (it) => it.act(action));
+  const onMessage =
+    (name: 'deliver' | 'drop'): RaftConsole['deliver'] =>
+    (message, ...ignored: unknown[]) => {
+      advice.ignoredArgument(name, message, ignored);
+      return act(name, (run) => run[name](withIds<MessageRef>(message)));
+    };
 
   const api: RaftConsole = {
     get cluster() {
@@ -217,15 +225,16 @@ export function createConsole(target: DebugTarget): RaftConsole {
       advice.afterSeek(step);
       manualDelivery.check();
     },
-    tick(ms = 1) {
+    tick(ms = 1, ...ignored: unknown[]) {
+      advice.ignoredArgument('tick', ms, ignored);
       const events = withExample('tick', () => api.run(ms));
       target.refresh();
       return events;
     },
     tickServer: (server, n) => act('tickServer', (run) => run.tickServer(id(server), n)),
-    deliver: (message) => act('deliver', (run) => run.deliver(withIds<MessageRef>(message))),
+    deliver: onMessage('deliver'),
     deliverAll: (options = {}) => drive('deliverAll', (it) => it.deliverAll(withIds<DeliveryOptions>(options))),
-    drop: (message) => act('drop', (run) => run.drop(withIds<MessageRef>(message))),
+    drop: onMessage('drop'),
     manual(on = true) {
       drive('manual', (it) => it.setManual(is.boolean(on, 'on')));
       manualDelivery.restart();

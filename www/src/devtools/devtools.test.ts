@@ -182,3 +182,38 @@ test('programs that use the type of why compile as they did with 0.1.10 and 0.1.
   expect(source(won)).not.toBeNull();
   expect(raft.why()).not.toEqual([]);
 });
+
+async function campaigning() {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  const { cluster, raft } = await start();
+  raft.manual(true);
+  raft.tickServer(1, 300);
+  return { cluster, raft, warnings: () => warn.mock.calls.map(([, text]) => text) };
+}
+
+test('an ignored argument changes nothing, and the warning names the call that was meant', async () => {
+  const { cluster, raft, warnings } = await campaigning();
+  [1].forEach(raft.tick);
+  expect(warnings()).toEqual([]);
+  expect(Reflect.apply(raft.deliver, raft, [1, 3])).toContainEqual(expect.objectContaining({ server: 2 }));
+  Reflect.apply(raft.tick, raft, [1, 300]);
+  expect(cluster.view().timeMs).toBe(2);
+  expect(warnings()).toEqual([
+    expect.stringContaining('raft.deliver({ from: 1, to: 3 })'),
+    expect.stringContaining('raft.tickServer(1, 300)'),
+  ]);
+  expect(raft.deliver({ from: 1, to: 3 })).toContainEqual(expect.objectContaining({ server: 3 }));
+});
+
+test('under manual delivery, a replay of deliveries says how to branch, and that advice works', async () => {
+  const { cluster, raft, warnings } = await campaigning();
+  const delivers = () => raft.tick(5).some(({ kind }) => kind === 'delivered');
+  raft.deliverAll();
+  expect(warnings()).toEqual([]);
+  raft.seek(4);
+  expect(delivers()).toBe(true);
+  expect(warnings()).toEqual([expect.stringContaining('raft.cluster.fork()')]);
+  raft.seek(4);
+  cluster.fork();
+  expect(delivers()).toBe(false);
+});

@@ -50,6 +50,7 @@ export class Store {
   readonly #playback = signal<Playback | null>(null);
   #open: OpenRun | null = null;
   #t: CoreStrings;
+  #isHeld = false;
   #suspended = false;
   #replay: Replay | null = null;
 
@@ -235,7 +236,13 @@ export class Store {
   /** Suspends the player while the run is not visible. */
   suspend(hidden: boolean): void {
     this.#suspended = hidden;
-    this.player?.suspend(hidden || this.#replay !== null);
+    this.player?.suspend(hidden || this.#isHeld || this.#replay !== null);
+  }
+
+  /** While playback is held, Play and Pause work as usual, but no step is executed. */
+  hold(isHeld: boolean): void {
+    this.#isHeld = isHeld;
+    this.suspend(this.#suspended);
   }
 
   get replay(): Replay | null {
@@ -282,7 +289,7 @@ export class Store {
 
   #show(run: Run, playback: Playback, view: RunView, breaks?: string, earlier?: RunMonitor): OpenRun {
     const open = new OpenRun(this, run, breaks);
-    open.player.suspend(this.#suspended);
+    open.player.suspend(this.#suspended || this.#isHeld);
     if (earlier) open.monitor.continueFrom(earlier);
     this.#open = open;
     batch(() => {

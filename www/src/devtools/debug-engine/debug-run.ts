@@ -4,6 +4,7 @@ import type { Breakpoints, RepeatStep } from '../../state/breakpoints.js';
 import { errorText } from '../../state/failure.js';
 import type { Store } from '../../state/store.js';
 import { isFirefox } from '../probe.js';
+import { afterPause, beforePause } from './paused-page.js';
 import { isPaused, warnIfPaused } from './paused-step.js';
 import { repeatStepsAndMoves } from './repeat-moves.js';
 import { Shadow } from './shadow.js';
@@ -113,11 +114,8 @@ function repeatIn(shadow: Shadow, breakpoints: Breakpoints, store?: Store | null
     expected = position();
     try {
       shadow.repeat(cluster, action, () => {
-        // A paused page cannot draw, and nothing tells beforehand whether a breakpoint will be hit.
-        store?.say('');
-        store?.set({ banner: { text: pausedIn(cluster.frame().header.step) } });
-        store?.changed();
-        store?.host.scheduler.flush?.();
+        // Nothing tells beforehand whether a breakpoint will be hit.
+        if (store) beforePause(store, { banner: { text: pausedIn(cluster.frame().header.step) } });
         expected = position();
       });
       const { step, pauseRequests } = position();
@@ -136,5 +134,8 @@ function repeatIn(shadow: Shadow, breakpoints: Breakpoints, store?: Store | null
 
 function showState(breakpoints: Breakpoints, store?: Store | null): void {
   const action = { text: TURN_OFF, run: () => void setDebugRun(breakpoints, false, store) };
-  store?.set({ banner: breakpoints.stopsInRust ? { text: isFirefox() ? IS_ON_IN_FIREFOX : IS_ON, action } : null });
+  if (store)
+    afterPause(store, {
+      banner: breakpoints.stopsInRust ? { text: isFirefox() ? IS_ON_IN_FIREFOX : IS_ON, action } : null,
+    });
 }

@@ -8,6 +8,8 @@ import { eventOf } from '../source.js';
 import { decisionOfStep } from './deciding-event.js';
 import { preparePause } from './step-into.js';
 
+export { afterPause, beforePause } from './paused-page.js';
+
 export interface DebugThis {
   step: number;
   /** The kind of pause, on which the page's advice depends. */

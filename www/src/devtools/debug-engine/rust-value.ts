@@ -25,11 +25,18 @@ export function kindOf(value: Value): 'unset' | 'scalar' | 'list' | 'struct' {
 /** The name of a struct or of a variant. */
 export const typeNameOf = (fields: Fields): string => Object.getPrototypeOf(fields).constructor.name;
 
+/** The prototype of every struct's prototype. */
+export const STRUCT: object = {};
+
 const classes = new Map<string, new () => Fields>();
 
 /** An empty object that a debugger shows under `name`. */
 export function createStruct(name: string): Fields {
-  const Struct = classes.get(name) ?? (Object.defineProperty(class {}, 'name', { value: name }) as new () => Fields);
-  classes.set(name, Struct);
+  let Struct = classes.get(name);
+  if (!Struct) {
+    Struct = Object.defineProperty(class {}, 'name', { value: name }) as new () => Fields;
+    Object.setPrototypeOf(Struct.prototype, STRUCT);
+    classes.set(name, Struct);
+  }
   return new Struct();
 }

@@ -1,6 +1,6 @@
 // What a debugger's expressions give at a line of Rust, compared with the engine's own answers.
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster, type EventView } from '../../engine.js';
 import { steppedInput, steppedNode, withDebugger } from '../debug-engine/paused-step.js';
 import { prepareStep, replayStep } from '../debug-engine/prepare-step.js';
@@ -144,4 +144,26 @@ test('changeRules is the input after a switch, and not after a resume', async ()
   expect(await evaluateIn(cluster, 'maybe_commit', 'raft.input()?.type')).not.toContain('changeRules');
   cluster.setRule('commitCurrentTermOnly', false);
   expect(new Set(await evaluateIn(cluster, 'maybe_commit', 'raft.input().type'))).toEqual(new Set(['changeRules']));
+});
+
+test('an unknown name is undefined and warns once, and looking at a value does not warn', async () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  using cluster = await withEntries(6);
+  cluster.timeout(3);
+  const first = async (expression: string) => (await evaluateIn(cluster, 'campaign', expression))[0];
+  const looking =
+    "[self.then, self[Symbol.iterator], 'nope' in self, JSON.stringify(self.log)[0], self.log.entries[99]]";
+  expect(await first(looking)).toEqual([undefined, undefined, false, '{', undefined]);
+  expect(warn.mock.calls).toEqual([]);
+
+  expect(await first('Array.from({ length: 10_000 }, () => self.curent_term).some(Boolean)')).toBe(false);
+  for (const call of ['self.first_retained_index()', 'self.log.entries.iter()', 'self.role().is_follower()'])
+    expect(await first(call)).toMatch(/^TypeError/);
+  expect(warn.mock.calls.map(([, text]) => text)).toEqual([
+    expect.stringMatching(/^Node has no `curent_term`.* current_term, .*role\(\)/),
+    expect.stringMatching(/^Node has no `first_retained_index`/),
+    expect.stringMatching(/^A list has no `iter`.*: len\(\), is_empty\(\)\.$/),
+    expect.stringMatching(/^Role has no `is_follower`.*: is_leader\(\)\.$/),
+  ]);
 });

@@ -1,6 +1,15 @@
 // The methods of Rust that a debugger's expressions can call. They only read the values of the pause.
 
-import { createStruct, type Fields, kindOf, OPTION, typeNameOf, type Value } from '../debug-engine/rust-value.js';
+import {
+  createStruct,
+  type Fields,
+  kindOf,
+  OPTION,
+  STRUCT,
+  typeNameOf,
+  type Value,
+} from '../debug-engine/rust-value.js';
+import { warningPrototype } from './unknown-names.js';
 
 /** The prototype of a list. It is an array itself, so the constructor of a list is still `Array`. */
 export const LIST: Value[] = withMethods([], {
@@ -24,6 +33,9 @@ class Role extends String {
     return this.valueOf() === 'Leader';
   }
 }
+
+for (const prototype of [STRUCT, LIST, Role.prototype])
+  Object.setPrototypeOf(prototype, warningPrototype(Object.getPrototypeOf(prototype)));
 
 const lastIndex = (log: Log): number => log.last_included_index + entriesOf(log).length;
 

@@ -2,6 +2,7 @@
 
 import { OPTION } from '../debug-engine/rust-value.js';
 import type { Frames } from './frames.js';
+import { unknownNames } from './unknown-names.js';
 
 /** Runs `work` while each name of a variable, `Some` and `None` are globals. A global that cannot be redefined keeps its meaning. */
 export function withRustGlobals<T>(frames: Frames, work: () => T): T {
@@ -13,8 +14,10 @@ export function withRustGlobals<T>(frames: Frames, work: () => T): T {
       const get = () => (Object.hasOwn(OPTION, name) ? Reflect.get(OPTION, name) : lookUp(frames, name, outside));
       Reflect.defineProperty(globalThis, name, { configurable: true, get });
     }
+    unknownNames.areReported = true;
     return work();
   } finally {
+    unknownNames.areReported = false;
     for (const [name, original] of originals) {
       if (original) Reflect.defineProperty(globalThis, name, original);
       else Reflect.deleteProperty(globalThis, name);

@@ -9,7 +9,7 @@ const isPosition = (key: string | symbol): key is string => typeof key === 'stri
 const PARTIAL_LIST = new Proxy(LIST, {
   has: (array, key) => isPosition(key) || key in array,
   get(array, key, list: Value[]) {
-    if (!isPosition(key) || Number(key) >= list.length) return Reflect.get(array, key);
+    if (!isPosition(key) || Number(key) >= list.length) return Reflect.get(array, key, list);
     const known = Object.keys(list);
     throw new RangeError(
       `only items ${known[0]} to ${known.at(-1)} of this list are read; raft.log(server) has a whole log`,

@@ -6,7 +6,6 @@ import type { BranchStep } from '../../state/runs/undo-stack.js';
 import type { Store } from '../../state/store.js';
 import { moveTo, positionOf } from '../../state/story/pacing.js';
 import { pacedRun } from '../../state/story/story.js';
-import { TEXT_INTERVAL_MS } from './scheduler.js';
 
 const MAX_FRAME_MS = 500;
 
@@ -14,6 +13,8 @@ const CANCELLED = {
   en: 'Debugging was cancelled, because the page now shows another step or branch.',
   zh: '页面已切换到其他步骤或分支，本次调试已取消。',
 };
+
+const advice = (text: string) => ({ notice: { text, problem: false, isDebugAdvice: true } });
 
 /** The number of the latest request, which replaces one that is still downloading. */
 const requests = new WeakMap<Store, number>();
@@ -33,7 +34,7 @@ export async function debug(store: Store, run: Cluster, shown: BranchStep, targe
   };
   const cancel = (): string => (isLatest() ? store.t.words(CANCELLED) : '');
   const advise = (text: string): string => {
-    store.set({ notice: { text, problem: false, isDebugAdvice: true } });
+    store.set(advice(text));
     return '';
   };
 
@@ -41,7 +42,9 @@ export async function debug(store: Store, run: Cluster, shown: BranchStep, targe
   if (!isAt(shown.step)) return cancel();
   if (store.storyPlayer) store.storyPlayer.hasBegun = true;
   advise(t.debugLoading);
-  const { prepareDebugThis } = await loadModule(import('../../devtools/debug-engine/debug-this.js'));
+  const { afterPause, beforePause, prepareDebugThis } = await loadModule(
+    import('../../devtools/debug-engine/debug-this.js'),
+  );
   if (!isAt(shown.step)) return cancel();
   const prepared = await prepareDebugThis(run, target);
   if (!isAt(shown.step)) return cancel();
@@ -49,15 +52,18 @@ export async function debug(store: Store, run: Cluster, shown: BranchStep, targe
   const { step, pause } = prepared;
   const goBack = showStep(store, run, step);
   try {
-    advise({ line: t.debugAtLine(step), handler: t.debugPaused(step), firefox: t.debugInFirefox }[pause]);
-    // Let the page draw first, because it cannot while the debugger has paused it.
+    const message = advice(
+      { line: t.debugAtLine(step), handler: t.debugPaused(step), firefox: t.debugInFirefox }[pause],
+    );
+    beforePause(store, message);
     await waitForPaint();
     if (!isAt(step)) return cancel();
-    if (!prepared.run()) return advise(t.debugNeedsTools);
+    const done = store.workbench.breakpoints.stopsInRust ? t.debugDone(step) : `${t.debugDone(step)} ${t.debugRunHint}`;
+    afterPause(store, advice(prepared.run() ? done : t.debugNeedsTools));
+    return '';
   } finally {
     goBack();
   }
-  return advise(store.workbench.breakpoints.stopsInRust ? t.debugDone(step) : `${t.debugDone(step)} ${t.debugRunHint}`);
 }
 
 /** Moves the run to a step. Returns a function that moves it back, unless the user has moved it since. */
@@ -79,11 +85,10 @@ function showStep(store: Store, run: Cluster, step: number): () => void {
 }
 
 /**
- * Resolves when the panels have been redrawn. The wait is limited, because a window covered by the developer tools gets
+ * Resolves when the browser has painted. The wait is limited, because a window covered by the developer tools gets
  * no frames.
  */
 async function waitForPaint(): Promise<void> {
   const wait = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
-  await wait(TEXT_INTERVAL_MS);
   for (let frame = 0; frame < 3; frame++) await Promise.race([new Promise(requestAnimationFrame), wait(MAX_FRAME_MS)]);
 }
