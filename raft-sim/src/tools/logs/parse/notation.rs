@@ -12,11 +12,15 @@ const VERBS: [&str; 5] = [" is ", " has ", " holds ", "是", "为"];
 pub(super) const TERM_PREFIXES: [&str; 3] = ["term", "任期", "t"];
 
 pub(super) fn standardize(lines: &mut [String]) {
+    let has_bare_logs = lines.iter().filter_map(|line| subscript(line)).any(|(_, terms)| is_bare_list(terms));
     for line in lines.iter_mut() {
         if line.contains("<<") && line.contains(">>") {
             *line = line.replace("<<", "[").replace(">>", "]");
         }
-        let named = [bracketed_name, subscript, sentence, lettered_item].iter().find_map(|read| read(line));
+        // `log[1] = 2` is an entry, unless another line such as `log[0] = 1 2` shows that the array holds logs.
+        let named = subscript(line)
+            .filter(|(_, terms)| has_bare_logs || terms.starts_with('['))
+            .or_else(|| [bracketed_name, sentence, lettered_item].iter().find_map(|read| read(line)));
         if let Some((name, terms)) = named {
             *line = format!("{name}: {terms}");
         }
@@ -39,13 +43,17 @@ fn bracketed_name(line: &str) -> Option<(String, &str)> {
         .then(|| (name.to_owned(), terms))
 }
 
-/// `logs[0] = [1, 2]` and `log[S1] = [1, 2]`. Without the list, `log[1] = 2` is an entry.
+/// `logs[0] = [1, 2]` and `log[S1] = 1 2`.
 fn subscript(line: &str) -> Option<(String, &str)> {
     let (variable, terms) = split_at_colon(line)?;
     let (array, key) = variable.strip_suffix(']')?.split_once('[')?;
-    let is_list = terms.starts_with('[') && has_log(terms);
     let name = if is_number(key) { format!("{array} {key}") } else { key.to_owned() };
-    (is_list && (label::names_log(array) || label::names_servers(array))).then_some((name, terms))
+    (has_log(terms) && (label::names_log(array) || label::names_servers(array))).then_some((name, terms))
+}
+
+/// Several terms without brackets.
+fn is_bare_list(terms: &str) -> bool {
+    terms.starts_with(char::is_numeric) && words(terms).len() > 1
 }
 
 /// `S1 is 1 1 2`.
