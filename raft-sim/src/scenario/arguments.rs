@@ -99,7 +99,8 @@ fn check_bounds(value: &Value, is_server: bool) -> Result<(), SimError> {
 
 fn classified(error: SimError, argument: &str) -> ArgumentError {
     let reason = error.reason();
-    let number = |name| reason.as_ref()?.arg(name)?.parse::<f64>().ok();
+    // `str::parse` would add a second parser of floats to the wasm module.
+    let number = |name| json_value(reason.as_ref()?.arg(name)?).ok()?.as_f64();
     let path = error.path.as_deref().unwrap_or_default();
     let is_duration = number("got").is_some_and(|ms| (0.0..=MAX_MS).contains(&ms));
     let is_malformed = match reason.as_ref().map_or("", |reason| reason.name) {
@@ -115,7 +116,7 @@ fn classified(error: SimError, argument: &str) -> ArgumentError {
         }
         // The name of a metric.
         "none_of" => !path.ends_with("name"),
-        "clock_rate" | "load_rate" => number("got").is_some_and(|rate| !(0.0..=MAX_RATE).contains(&rate)),
+        "clock_rate" | "load_rate" => number("got").is_none_or(|rate| !(0.0..=MAX_RATE).contains(&rate)),
         "too_many_spares" => number("spares") >= Some(MAX_SERVERS as f64),
         "election_timeout_range" => number("min") > number("max"),
         "reversed_latency" => path.ends_with(".latencyMs"),
