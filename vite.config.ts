@@ -1,14 +1,15 @@
 import { defineConfig } from 'vite';
 import { corePlaces } from './tools/scripts/build/core-places.mjs';
-import { lessonChunks, withoutEmptyMaps } from './tools/scripts/build/data-chunks.mjs';
+import { withoutEmptyMaps } from './tools/scripts/build/data-chunks.mjs';
 import { debugModule } from './tools/scripts/build/debug-module.mjs';
+import { ALL_PARTS, SITE_CHUNKS } from './tools/scripts/build/downloads.mjs';
 import { flatImports } from './tools/scripts/build/flat-imports.mjs';
 import { listFolder } from './tools/scripts/build/folders.mjs';
 import { leanSchema } from './tools/scripts/build/lean-schema.mjs';
 import { ownCopy } from './tools/scripts/build/own-copy.mjs';
-import { ALL_PARTS, bakedFiles } from './tools/scripts/build/package/baked-files.mjs';
+import { bakedFiles } from './tools/scripts/build/package/baked-files.mjs';
 import { bundlerImports } from './tools/scripts/build/package/bundlers.mjs';
-import { anyModule, at, sourceOf } from './tools/scripts/build/paths.mjs';
+import { anyModule, at, either, sourceOf } from './tools/scripts/build/paths.mjs';
 import { plainImports } from './tools/scripts/build/plain-imports.mjs';
 import { isRecordedModule, recordedModules } from './tools/scripts/build/recorded-runs.mjs';
 import { CSS_TARGET } from './tools/scripts/build/supported-browsers.mjs';
@@ -62,57 +63,6 @@ const chunkFileNames = ({ name, facadeModuleId }: { name: string; facadeModuleId
   isRecordedModule(facadeModuleId)
     ? 'assets/played-[hash].js'
     : `assets/${name.replace(/[^\w-]/g, '_').replace(/^_+/, '')}-[hash].js`;
-
-/** What every element needs, and other entries too. It must not need a document. What these import goes with them. */
-const COMMON = anyModule(
-  'util/shorten',
-  'util/clipboard',
-  'i18n/index',
-  'i18n/numbers',
-  'i18n/ranges',
-  'engine/frame',
-  'engine/formats/link',
-  'engine/run',
-  'engine/telling',
-  'engine/references',
-  'engine/seek-ahead',
-  'engine/settled-change',
-  'model/figure/display',
-  'model/events/event-facts',
-  'model/figure/figure',
-  'model/figure/highlight',
-  'model/index',
-  'model/cluster/invariants',
-  'model/cluster/majority',
-  'model/reasons',
-  'model/cluster/rules',
-  'model/cluster/spares',
-  'model/clients/stale-reads',
-  'model/figure/story',
-  'model/tabs',
-  'model/figure/caption',
-  'model/cluster/configurations',
-  'model/logs/entry-history',
-  'model/cluster/membership',
-  'model/reach/link-history',
-  'model/clients/requests',
-  'model/stage-facts',
-  'state/failure',
-  'state/sources/lessons',
-  'state/sources/download',
-  'state/story/pacing',
-  'state/story/recorded-story',
-  'state/story/story',
-  'state/story/story-player',
-  'model/recorded/recorded-run',
-  'model/recorded/figure-file',
-  'ui/graphics/letters',
-);
-/** The other words that the application begins with. */
-const WORDS = anyModule('i18n/en/index', 'model/lab/breakpoints');
-
-/** Matches the ids that one of the patterns matches. */
-const either = (...patterns: RegExp[]) => new RegExp(patterns.map(({ source }) => source).join('|'));
 
 /** A debugger hides these frames and never steps into them. The debug engine calls the reader at every line. */
 const IGNORED_BY_DEBUGGER = either(
@@ -217,50 +167,7 @@ export default defineConfig({
         entryFileNames: ({ name }) => (STABLE.has(name) ? '[name].js' : 'assets/[name]-[hash].js'),
         chunkFileNames,
         assetFileNames,
-        // Every page needs them at once, and each on its own would be packed worse.
-        codeSplitting: {
-          groups: [
-            { name: 'pause', test: either(anyModule('util/yield'), /preload-helper/) },
-            {
-              name: 'boundary',
-              test: anyModule(
-                'engine/error',
-                'engine/arguments',
-                'util/capitalize',
-                'util/key-event',
-                'util/language',
-                'util/prefetch',
-              ),
-            },
-            { name: 'common', test: COMMON },
-            {
-              name: 'element',
-              test: anyModule('element/attributes', 'element/controller', 'element/load-failure', 'ui/sheet'),
-            },
-            { name: 'built-in-runs', test: anyModule('state/sources/built-in-runs') },
-            {
-              name: 'playground',
-              test: anyModule(
-                'element/shell/playground',
-                'element/looks/recorded-figure',
-                'state/sources/recorded-figure',
-              ),
-            },
-            { name: 'export', test: anyModule('engine/loading/module', 'engine/shapes', 'engine/formats/export') },
-            { name: 'words', test: anyModule('i18n/en/core') },
-            { name: 'catalog', test: anyModule('engine/wording/catalog') },
-            { name: 'i18n', test: WORDS },
-            // What both editors use. It is named so that it can be stored for offline use with them.
-            {
-              name: 'codemirror',
-              test: either(
-                /\/@codemirror\/(commands|language|view)\/|\/@lezer\/lr\//,
-                anyModule('ui/controls/typed-text'),
-              ),
-            },
-            lessonChunks,
-          ],
-        },
+        codeSplitting: { groups: SITE_CHUNKS },
       },
     },
   },

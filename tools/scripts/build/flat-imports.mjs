@@ -1,12 +1,10 @@
 // A browser learns of an import only when the importing file has arrived, so each level of imports costs a round of requests.
 
 import { posix } from 'node:path';
+import { PRELOADS } from './downloads.mjs';
 import { sourceOf } from './paths.mjs';
 
 /** @typedef {Record<string, { fileName: string, imports: string[], moduleIds: string[] }>} Chunks */
-
-/** The functions that www/src/element/preload.ts declares. Each imports what its module needs beyond the earlier ones. */
-const PRELOADS = { importViewChunks: 'element/looks/recorded-figure', importMoveChunks: 'element/looks/playable' };
 
 /**
  * Makes each chunk name its indirect imports too. They come last, so the order of evaluation and the source map stay as they are.

@@ -28,6 +28,9 @@ export function sourceOf(module) {
  */
 export const anyModule = (...modules) => new RegExp(`/src/(${modules.filter(sourceOf).join('|')})\\.ts$`);
 
+/** Matches the ids that one of the patterns matches. @param {RegExp[]} patterns */
+export const either = (...patterns) => new RegExp(patterns.map(({ source }) => source).join('|'));
+
 export const generated = at('www/src/generated');
 export const dist = at('dist');
 

@@ -4,28 +4,23 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { LIGHT_CHUNKS, LIGHT_PARTS, LIGHT_STUBS } from '../downloads.mjs';
 import { flatImports } from '../flat-imports.mjs';
-import { anyModule, dist, sourceOf } from '../paths.mjs';
+import { dist, sourceOf } from '../paths.mjs';
 import { plainImports } from '../plain-imports.mjs';
 import { CSS_TARGET } from '../supported-browsers.mjs';
 import { translatedTexts } from '../translated-texts.mjs';
-import { bakedFiles, LIGHT_PARTS } from './baked-files.mjs';
+import { bakedFiles } from './baked-files.mjs';
 
 const ABSENT = 'element/light/absent';
 const FENCES = 'element/fences';
 const LAZY_FENCES = 'element/light/lazy-fences';
 
-/** The modules whose text is replaced by that of a stub. So a stub may import only types. */
-const STUBS = {
-  'state/playback/plain': 'element/light/plain-playback',
-  'state/sources/built-in-runs': 'element/light/built-in-runs',
-};
-
 /** @returns {import('vite').Plugin} */
 function onlyLightParts() {
   const kept = new Set([...Object.values(LIGHT_PARTS).flat(), FENCES].map(sourceOf));
   const stubs = new Map(
-    Object.entries(STUBS).map(([module, stub]) => [sourceOf(module), readFileSync(sourceOf(stub), 'utf8')]),
+    Object.entries(LIGHT_STUBS).map(([module, stub]) => [sourceOf(module), readFileSync(sourceOf(stub), 'utf8')]),
   );
   return {
     name: 'only-light-parts',
@@ -60,17 +55,7 @@ export async function writeLightScript() {
         output: {
           entryFileNames: '[name].js',
           chunkFileNames: 'assets/light-[name]-[hash].js',
-          // Each group also takes what its modules import, unless an earlier one has that.
-          codeSplitting: {
-            groups: [
-              { name: 'script', test: anyModule('raft-playground') },
-              { name: 'figure', test: anyModule('element/looks/recorded-figure', 'i18n/numbers', 'i18n/ranges') },
-              {
-                name: 'drawings',
-                test: anyModule('panels/drawings/panel', 'panels/drawings/parts', 'panels/drawings/term-at'),
-              },
-            ],
-          },
+          codeSplitting: { groups: LIGHT_CHUNKS },
         },
       },
     },
