@@ -12,6 +12,7 @@ import { parseJsonc } from '../../../www/src/util/json.js';
 import { Workshop } from '../../../www/src/workshop.js';
 import { fixture, RELEASES, runProgram } from '../../../www/testing/examples.js';
 import { openCluster } from '../../../www/testing/open-cluster.js';
+import { RUST_VERSION } from '../build/prerequisites.mjs';
 import { at } from '../build/paths.mjs';
 import { manualPages } from './pages.mjs';
 import { blogsReference } from './reference/blogs.mjs';
@@ -51,11 +52,11 @@ test.each(RELEASES.slice(3))('every heading of %s still has its address', (relea
   expect(lost).toEqual([]);
 });
 
-test('the code that the README and "Change a line and see it" name is in replication.rs', () => {
+test('the code that the guides to debugging name is in replication.rs', () => {
   const read = (file: string) => readFileSync(at(file), 'utf8');
   const source = read('raft-core/src/node/replication.rs');
   const [, section = ''] = /## Change a line and see it\n(.*?)\n## /s.exec(read('docs/devtools.md')) ?? [];
-  for (const readme of READMES) expect(read(readme)).toContain('`fn handle_append_entries`');
+  for (const guide of ['docs/devtools.md', 'docs/README.zh.md']) expect(read(guide)).toContain('`fn handle_append_entries`');
   expect(source).toContain('fn handle_append_entries(');
   const [body] = /fn maybe_commit\(.*?\n {4}\}/s.exec(source) ?? [];
   for (const code of ['fn maybe_commit', 'Rule::CommitCurrentTermOnly', 'self.commit_to(index)'])
@@ -74,6 +75,11 @@ test.each(READMES)('the example of %s adds a voter that catches up from a snapsh
   expect(cluster.log(4).lastIncludedIndex).toBe(2);
   expect(cluster.inspect(4).configuration.voters).toEqual([1, 2, 3, 4]);
   cluster.dispose();
+});
+
+test.each([...READMES, 'docs/install.md'])('%s names the versions of Rust and Node', (file) => {
+  const nodes = JSON.parse(readFileSync(at('package.json'), 'utf8')).devEngines.runtime.version.match(/\d+\.\d+/g);
+  for (const version of [`Rust ${RUST_VERSION}`, ...nodes]) expect(readFileSync(at(file), 'utf8')).toContain(version);
 });
 
 test('no section only points to another page', () => {

@@ -226,10 +226,10 @@ test('load opens a scenario without a title, and prints why another one fails', 
   await expect.poll(() => warnings).toContainEqual(expect.stringMatching(/raft\.load: .*99/));
 });
 
-test("the README's blocks stop in handle_append_entries with its arguments, and a logpoint prints", {
+test("the Chinese README's blocks stop in handle_append_entries with its arguments, and a logpoint prints", {
   tags: 'chromium',
 }, async () => {
-  const blocks = blocksOf('README.md');
+  const blocks = blocksOf('docs/README.zh.md');
   const first = blocks.findIndex(({ code }) => code.includes('debugRun'));
   const { page, problems, pauses, pauseAfter, evaluate, scope, resume, breakAt } =
     await openWithDebugger('#servers=3&seed=4');
