@@ -1,5 +1,8 @@
 // Keeps the number of files in dist/ down: hosts limit the files of an upload, and count requests.
 
+import { mustMatch } from './must-match.mjs';
+
+const MAP_COMMENT = /\/\/# sourceMappingURL=\S+\s*$/;
 const LESSON_FILE = /\/(?:scenarios|content\/lessons|content\/challenges\/tasks)\/([\w-]+)\.(?:json\?raw|yaml)$/;
 
 /** One chunk for a lesson, its scenario and its task. A figure needs the first two, and a task is at most 2 kB more. */
@@ -12,7 +15,7 @@ export const lessonChunks = {
  *
  * @type {import('vite').Plugin}
  */
-export const withoutEmptyMaps = {
+export const withoutEmptyMaps = mustMatch([MAP_COMMENT], (matched) => ({
   name: 'without-empty-maps',
   apply: 'build',
   generateBundle: {
@@ -23,8 +26,9 @@ export const withoutEmptyMaps = {
         if (chunk.type !== 'chunk' || map?.type !== 'asset') continue;
         if (/[^;,]/.test(JSON.parse(Buffer.from(map.source).toString()).mappings)) continue;
         delete bundle[map.fileName];
-        chunk.code = chunk.code.replace(/\/\/# sourceMappingURL=\S+\s*$/, '');
+        if (MAP_COMMENT.test(chunk.code)) matched(MAP_COMMENT);
+        chunk.code = chunk.code.replace(MAP_COMMENT, '');
       }
     },
   },
-};
+}));

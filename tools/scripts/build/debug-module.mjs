@@ -2,12 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { mustMatch } from './must-match.mjs';
 import { generated } from './paths.mjs';
 
 const WASM = 'raft_debug_bg.wasm';
 
 /** @type {import('vite').Plugin} */
-export const debugModule = {
+export const debugModule = mustMatch([WASM], (matched) => ({
   name: 'debug-module',
   apply: 'build',
   config: () => ({
@@ -16,6 +17,7 @@ export const debugModule = {
       // in every application that uses the package, so their address is written in a form that bundlers leave alone.
       renderBuiltUrl(file, { hostId }) {
         if (file !== WASM) return undefined;
+        matched(WASM);
         const path = JSON.stringify(posix.relative(posix.dirname(hostId), file));
         return { runtime: `new URL(${path}, new URL(import.meta.url)).href` };
       },
@@ -25,4 +27,4 @@ export const debugModule = {
     // The module names its map by a relative address.
     this.emitFile({ type: 'asset', fileName: `${WASM}.map`, source: readFileSync(join(generated, `${WASM}.map`)) });
   },
-};
+}));

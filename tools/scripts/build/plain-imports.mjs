@@ -1,10 +1,18 @@
+import { mustMatch } from './must-match.mjs';
+
+const HELPER = 'vite/preload-helper.js';
+
 /**
  * Vite fetches styles and hints before a script that is asked for. Here no script has any, so it need not look.
  *
  * @type {import('vite').Plugin}
  */
-export const plainImports = {
+export const plainImports = mustMatch([HELPER], (matched) => ({
   name: 'plain-imports',
   enforce: 'pre',
-  load: (id) => (id === '\0vite/preload-helper.js' ? 'export const __vitePreload = (load) => load();' : null),
-};
+  load(id) {
+    if (id !== `\0${HELPER}`) return null;
+    matched(HELPER);
+    return 'export const __vitePreload = (load) => load();';
+  },
+}));

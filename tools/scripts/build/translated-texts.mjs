@@ -1,6 +1,8 @@
 // A browser's translation replaces each text node with an element. lit-html updates a text by writing to the node that it expects
 // there, so every translated text would stop changing.
 
+import { mustMatch } from './must-match.mjs';
+
 /** The condition under which `ChildPart._commitText` reuses the node after its start marker. Otherwise it inserts a new text node. */
 const REUSE = /\?(this\.[\w$]+\.nextSibling)\.data=/g;
 
@@ -9,7 +11,7 @@ const REUSE = /\?(this\.[\w$]+\.nextSibling)\.data=/g;
  *
  * @type {import('vite').Plugin}
  */
-export const translatedTexts = {
+export const translatedTexts = mustMatch([REUSE], (matched) => ({
   name: 'translated-texts',
   apply: 'build',
   transform: {
@@ -17,7 +19,8 @@ export const translatedTexts = {
     handler(code) {
       if (code.match(REUSE)?.length !== 1)
         this.error('this version of lit-html updates texts differently; adapt REUSE');
+      matched(REUSE);
       return { code: code.replace(REUSE, '&&$1?.nodeType===3$&'), map: null };
     },
   },
-};
+}));

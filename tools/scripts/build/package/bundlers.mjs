@@ -11,6 +11,7 @@
 
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { mustMatch } from '../must-match.mjs';
 import { dist } from '../paths.mjs';
 
 const INTERNAL = 'raft-playground/internal/';
@@ -21,29 +22,42 @@ const UNUSED_BASE = /(?<=__VITE_PRELOAD__), ?(["']{2} \+ )?import\.meta\.url/g;
 const FILE_BASE = /(?<=\.href), ?(["']{2} \+ )?import\.meta\.url/g;
 
 /** @type {import('vite').Plugin} */
-export const bundlerImports = {
-  name: 'bundler-imports',
-  apply: 'build',
-  enforce: 'pre',
-  resolveId: { filter: { id: new RegExp(`^${INTERNAL}`) }, handler: (id) => ({ id, external: true }) },
-  transform: {
-    filter: { code: 'fromBundler(' },
-    handler: (code) => ({
-      code: code.replace(CALL, `import('${INTERNAL}$1').then((module) => module.default, () => undefined)`),
-      // No line moves.
-      map: null,
-    }),
-  },
-  renderChunk: {
-    order: 'post',
-    handler: (code) => ({
-      code: code
-        .replace(UNUSED_BASE, (found) => ' '.repeat(found.length))
-        .replace(FILE_BASE, (found) => ',globalThis.location'.padEnd(found.length)),
-      map: null,
-    }),
-  },
-};
+export const bundlerImports = mustMatch([CALL, UNUSED_BASE, FILE_BASE], (matched) => {
+  /** @type {(code: string, pattern: RegExp, replacement: (found: string, group: string) => string) => string} */
+  const rewrite = (code, pattern, replacement) =>
+    code.replace(pattern, (found, group) => {
+      matched(pattern);
+      return replacement(found, group);
+    });
+  return {
+    name: 'bundler-imports',
+    apply: 'build',
+    enforce: 'pre',
+    resolveId: { filter: { id: new RegExp(`^${INTERNAL}`) }, handler: (id) => ({ id, external: true }) },
+    transform: {
+      filter: { code: 'fromBundler(' },
+      handler: (code) => ({
+        code: rewrite(
+          code,
+          CALL,
+          (_, name) => `import('${INTERNAL}${name}').then((module) => module.default, () => undefined)`,
+        ),
+        // No line moves.
+        map: null,
+      }),
+    },
+    renderChunk: {
+      order: 'post',
+      handler(code) {
+        const withoutUnused = rewrite(code, UNUSED_BASE, (found) => ' '.repeat(found.length));
+        return {
+          code: rewrite(withoutUnused, FILE_BASE, (found) => ',globalThis.location'.padEnd(found.length)),
+          map: null,
+        };
+      },
+    },
+  };
+});
 
 export function writeBundlerModules() {
   const worker = readdirSync(join(dist, 'assets')).find((name) => /^raft-worker-.*\.js$/.test(name));
