@@ -90,7 +90,7 @@ export const SITE_CHUNKS = [
   // A figure's words, the engine's sentences and the application's words. A figure begins with the first only.
   { name: 'words', test: anyModule('i18n/en/core') },
   { name: 'catalog', test: anyModule('engine/wording/catalog') },
-  { name: 'i18n', test: anyModule('i18n/en/index', 'model/lab/breakpoints') },
+  { name: 'i18n', test: anyModule('i18n/en/index') },
   // What both editors use. It is named so that it can be stored for offline use with them.
   {
     name: 'codemirror',
@@ -132,6 +132,8 @@ export const ALL_PARTS = {
   'application:zh': [APPLICATION, ...allWords('zh')],
   // A figure with `allow`, besides the wasm.
   play: [PLAYABLE, 'state/playback/moves', 'state/workbench'],
+  // For the workbench's rare notices.
+  'on-demand:play': ['i18n/en/index'],
   // An author's buttons, with the parser of the text form.
   buttons: ['state/playback/press-buttons'],
   // The first download of a figure that needs the engine, besides the wasm.
