@@ -1,9 +1,8 @@
-// Writes dist/offline/: a few packs with the small text files of assets/, which the service worker downloads in their place.
-// Pages are not packed, because they must keep the headers that the host gives them.
+// Writes dist/offline/: a few packs with the small text files of assets/ and learn/, which the service worker downloads in their place.
 
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { at } from './paths.mjs';
 
 /** @typedef {import('../../../www/app/offline/build-cache.js').BuildFile} BuildFile */
@@ -30,7 +29,8 @@ export async function writePacks(folder, files) {
   const firstPage = readFileSync(join(folder, 'index.html'), 'utf8');
   const small = files
     .map(({ url }) => url)
-    .filter((url) => /^assets\/.*\.(js|css|json|svg)$/.test(url) && !partOf(url) && !firstPage.includes(url))
+    .filter((url) => /^(assets|learn)\/.*\.(js|css|json|svg|html)$/.test(url) && !partOf(url))
+    .filter((url) => url.endsWith('.html') || !firstPage.includes(url))
     .filter((url) => statSync(join(folder, url)).size <= MAX_FILE_BYTES);
   const groups = groupFiles(small.map((url) => [url, readFileSync(join(folder, url), 'utf8')]));
 
@@ -52,14 +52,19 @@ export async function writePacks(folder, files) {
 
 /**
  * The chunks of data, which have no source map, are packed apart: an edit of the code renames many scripts, and no lesson.
+ * So are the pages of each language, because the pages of a pack share their headers, such as `Content-Language`.
  *
  * @param {[url: string, text: string][]} files
  * @returns {Record<string, string>[]} The texts of each pack, by URL.
  */
 function groupFiles(files) {
-  /** @type {(file: [string, string]) => boolean} */
-  const isData = ([url, text]) => url.endsWith('.js') && !text.includes('//# sourceMappingURL=');
-  return [files.filter(isData), files.filter((file) => !isData(file))].flatMap((kind) => {
+  /** @type {(file: [string, string]) => string} */
+  const kindOf = ([url, text]) => {
+    if (url.endsWith('.html')) return dirname(url);
+    return url.endsWith('.js') && !text.includes('//# sourceMappingURL=') ? 'data' : 'code';
+  };
+  return [...new Set(files.map(kindOf))].flatMap((name) => {
+    const kind = files.filter((file) => kindOf(file) === name);
     const bytes = kind.reduce((sum, [, text]) => sum + Buffer.byteLength(text), 0);
     const count = Math.ceil(bytes / MAX_PACK_BYTES);
     const length = Math.ceil(kind.length / count);

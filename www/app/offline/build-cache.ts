@@ -1,11 +1,13 @@
 // The files of one build, and the cache that stores them.
+//
+// A file has the same key whether it came singly or in a pack, so the rest of the worker knows nothing of packs.
 
 import { type Part, partOf } from './parts.js';
 
 export interface BuildFile {
   /** Relative to the site's root. */
   url: string;
-  /** A hash of the content. */
+  /** The first eight bytes of the content's SHA-256, in hexadecimal. */
   revision: string;
   integrity?: string;
   /** The index of the pack that also has this file. */
@@ -19,6 +21,9 @@ export interface Pack {
 }
 
 const PACKED_TYPES = { js: 'text/javascript', css: 'text/css', json: 'application/json', svg: 'image/svg+xml' };
+
+/** The headers that describe one page, and do not hold for the others of its pack. */
+const OWN_HEADERS = ['Content-Length', 'Content-Encoding', 'Content-Location', 'Content-Disposition', 'ETag'];
 
 /** More downloads at a time would slow the page down, and can run into a host's rate limit. */
 const PARALLEL_DOWNLOADS = 2;
@@ -70,6 +75,9 @@ export class BuildCache {
     const stored = await Promise.all(files.map((file) => caches.match(this.#keyOf(file))));
     const needed = files.filter((_, i) => !stored[i]);
     if (needed.length <= files.length * FEW_FILES) return;
+    const page = needed.find((file) => file.url.endsWith('.html'));
+    const pageHeaders = page && (await this.#headersOf(page));
+    if (pageHeaders === null) return;
     const texts: Record<string, string> | null = await fetch(this.#scope + url, { cache: 'no-store', integrity })
       .then((response) => response.json())
       .catch(() => null);
@@ -77,9 +85,21 @@ export class BuildCache {
     const cache = await caches.open(this.#name);
     for (const file of needed) {
       const type = PACKED_TYPES[file.url.split('.').pop() as keyof typeof PACKED_TYPES];
-      const headers = { 'Content-Type': `${type}; charset=utf-8` };
+      const headers = pageHeaders ?? { 'Content-Type': `${type}; charset=utf-8` };
       await cache.put(this.#keyOf(file), new Response(texts[file.url], { headers }));
     }
+  }
+
+  /** Downloads one page, for the headers that the others of its pack get. `null` if the host has changed its text. */
+  async #headersOf(page: BuildFile): Promise<Headers | null> {
+    await this.store(this.#scope + page.url);
+    const response = await caches.match(this.#keyOf(page));
+    if (!response) return null;
+    const hash = await crypto.subtle.digest('SHA-256', await response.arrayBuffer());
+    if (new DataView(hash).getBigUint64(0) !== BigInt(`0x${page.revision}`)) return null;
+    const headers = new Headers(response.headers);
+    for (const name of OWN_HEADERS) headers.delete(name);
+    return headers;
   }
 
   /** The key contains the hash of the content, so a file that has not changed is copied from an earlier build. */

@@ -201,24 +201,43 @@ function wronglyStored(page: Page, host: StaticHost): Promise<string[]> {
   );
 }
 
-test("small files arrive in packs, and pages singly with the host's headers", { tags: 'chromium' }, async () => {
-  const host = await startStaticHost({ 'X-Frame-Options': 'SAMEORIGIN' });
-  const { page } = await install(host);
-  expect(requestedPacks(host).sort()).toEqual(packsOf(host));
-  expect(host.requests.filter((path) => /^assets\/(figure-8|split-vote)-.*\.js$/.test(path))).toEqual([]);
-  expect(host.requests).toContain('learn/figure-8.html');
-  await expect(wronglyStored(page, host)).resolves.toEqual([]);
+test.for([false, true])(
+  "small files and lessons arrive in packs, with the host's headers (redirects: %s)",
+  { tags: 'chromium' },
+  async (redirects) => {
+    const host = await startStaticHost({ 'X-Frame-Options': 'SAMEORIGIN', 'Content-Security-Policy': POLICY });
+    host.hasCleanAddresses = redirects;
+    const { page } = await install(host);
+    expect(requestedPacks(host).sort()).toEqual(packsOf(host));
+    expect(host.requests.filter((path) => /^assets\/(figure-8|split-vote)-.*\.js$/.test(path))).toEqual([]);
+    expect(host.requests.filter((path) => /^learn\/.*\.html$/.test(path)).length).toBeLessThan(packsOf(host).length);
+    await expect(wronglyStored(page, host)).resolves.toEqual([]);
 
+    host.isUp = false;
+    for (const folder of ['learn/zh', 'learn']) {
+      const lesson = await page.goto(`${host.url}${folder}/figure-8.html`);
+      expect(lesson?.headers()).toMatchObject({ 'x-frame-options': 'SAMEORIGIN', 'content-security-policy': POLICY });
+      await ready(page);
+    }
+    const pictures = packedFiles(host).flatMap((path) => (path.endsWith('.svg') ? host.url + path : []));
+    const decoding = page.evaluate(
+      (urls) => Promise.all(urls.map((src) => Object.assign(new Image(), { src }).decode())),
+      pictures,
+    );
+    await expect(decoding).resolves.toHaveLength(pictures.length);
+  },
+);
+
+test('a host that adds nonces to its pages gets no request for a pack of pages', { tags: 'chromium' }, async () => {
+  const host = await startStaticHost();
+  host.addsNonces = true;
+  const { page, problems } = await install(host);
+  expect(packedFiles(host, requestedPacks(host)).filter((path) => path.endsWith('.html'))).toEqual([]);
   host.isUp = false;
   const lesson = await page.goto(`${host.url}learn/figure-8.html`);
-  expect(lesson?.headers()).toHaveProperty('x-frame-options', 'SAMEORIGIN');
+  expect(lesson?.headers()['content-security-policy']).toContain('nonce-');
   await ready(page);
-  const pictures = packedFiles(host).flatMap((path) => (path.endsWith('.svg') ? host.url + path : []));
-  const decoding = page.evaluate(
-    (urls) => Promise.all(urls.map((src) => Object.assign(new Image(), { src }).decode())),
-    pictures,
-  );
-  await expect(decoding).resolves.toHaveLength(pictures.length);
+  expect(problems).toEqual([]);
 });
 
 test('if a pack is missing or damaged, its files are downloaded singly', { tags: 'chromium' }, async () => {
@@ -229,7 +248,7 @@ test('if a pack is missing or damaged, its files are downloaded singly', { tags:
     writeFileSync(join(host.folder, pack), edit(readFileSync(join(host.folder, pack), 'utf8')));
   rmSync(join(host.folder, missing));
   change(cut, (text) => text.slice(0, text.length / 2));
-  change(edited, (text) => text.replace('export', 'exprot'));
+  change(edited, (text) => text.replace('raft', 'rfat'));
   change(replaced, () => '<!doctype html><title>Another page</title>');
   const { page } = await install(host);
   expect(files.filter((file) => !host.requests.includes(file))).toEqual([]);

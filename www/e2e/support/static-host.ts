@@ -33,6 +33,8 @@ export interface StaticHost {
   hanging: Set<string>;
   /** Redirects as `npx serve` does: an address loses `.html` and `/index`, and a folder is served also without its slash. */
   hasCleanAddresses?: boolean;
+  /** Gives the scripts of each page a new nonce, and sends a policy that requires it. */
+  addsNonces?: boolean;
 }
 
 /** Starts a host that lasts for the current test. `types` adds MIME types, by extension. `site` is the folder that is copied. */
@@ -58,6 +60,12 @@ export async function startStaticHost(
     const status = host.statuses[path];
     if (status) return void response.writeHead(status).end();
     const body = pathname.startsWith(BASE) ? await readFile(join(folder, path)).catch(() => null) : null;
+    if (body && host.addsNonces && path.endsWith('.html')) {
+      const nonce = `request${host.requests.length}`;
+      const policy = `script-src 'nonce-${nonce}' 'strict-dynamic' 'wasm-unsafe-eval'; worker-src 'self'`;
+      response.writeHead(200, { 'Content-Type': 'text/html', 'Content-Security-Policy': policy });
+      return void response.end(String(body).replace(/<(script|link)/g, `$& nonce="${nonce}"`));
+    }
     if (body)
       response.writeHead(200, {
         'Content-Type': { ...TYPES, ...types }[extname(path)] ?? 'application/octet-stream',
