@@ -6,6 +6,7 @@ import type { RaftConsole } from '../../src/devtools.js';
 import type { Cluster } from '../../src/engine.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { useSite } from '../support/harness.js';
+import { overPlainHttp } from '../support/plain-http.js';
 import { attachDebugger, breakpointRange, mappedRanges } from './debugger.js';
 
 declare const raft: RaftConsole & Omit<RaftPlayground, 'step'> & { cluster: Cluster };
@@ -73,11 +74,43 @@ test('a run that was playing waits for the debug engine, and then plays on', asy
   const release = await holdEngine(page);
   await reload(page);
   await page.getByText('Loading the debug engine').waitFor();
-  await expect(page.evaluate(() => raft.playing)).resolves.toBe(false);
+  const timeAfterFrames = () =>
+    page.evaluate(async () => {
+      for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+      return raft.cluster.frame().header.timeMs;
+    });
+  const held = await timeAfterFrames();
+  await expect(timeAfterFrames()).resolves.toBe(held);
   release();
-  await expect.poll(() => page.evaluate(() => raft.playing)).toBe(true);
+  await expect.poll(timeAfterFrames).toBeGreaterThan(held);
   await expect(isOn(page)).resolves.toBe(true);
   expect(problems).toEqual([]);
+});
+
+test('a pause during the download is kept', async () => {
+  const { page } = await openDebugged('#servers=3&seed=4');
+  const release = await holdEngine(page);
+  await reload(page);
+  await page.getByText('Loading the debug engine').waitFor();
+  await page.evaluate(() => raft.pause());
+  release();
+  await hasDecided(page);
+  await expect(page.evaluate(() => raft.playing)).resolves.toBe(false);
+});
+
+// The quick tests run in the full browser, which has that cache.
+test('Turn off holds after a return from the back/forward cache', { tags: ['quick', 'chromium'] }, async () => {
+  const { context, url } = await overPlainHttp({ reducedMotion: 'reduce' });
+  const page = await context.newPage();
+  await page.goto(`${url}#servers=3&seed=4`);
+  await hasConsole(page);
+  await page.evaluate('raft.debugRun()');
+  await page.goto(`${url}docs/devtools.html`);
+  await page.evaluate(() => history.back());
+  await page.getByRole('button', { name: 'Turn off' }).click();
+  await reload(page);
+  await hasDecided(page);
+  await expect(isOn(page)).resolves.toBe(false);
 });
 
 test('a second reload during the download keeps the mode', async () => {

@@ -125,6 +125,75 @@ test('values are current in every frame, and cannot be assigned', { tags: 'chrom
   await cdp.send('Debugger.disable');
 });
 
+test("in a caller's frame, $name.value is that function's value", { tags: 'chromium' }, async () => {
+  const { page, cdp, pauseAfter, evaluate, resume, breakAt } = await openWithDebugger('#scenario=joint-consensus');
+  await page.evaluate(async () => {
+    raft.step(121);
+    await raft.debugRun();
+  });
+  let start: () => Promise<unknown> = () => page.evaluate(() => void setTimeout(raft.step));
+  // Entry 4 is committed, and so the leader appends entry 5.
+  for (const line of ['fn commit_to(', 'fn append_configuration(', 'self.report_configuration_change(&before)']) {
+    const remove = await breakAt(line);
+    const paused = await pauseAfter(start);
+    const caller = paused.callFrames.findIndex(({ functionName }) => functionName.includes('maybe_commit'));
+    expect(caller).toBeGreaterThan(0);
+    await expect(evaluate(paused, '$index.value', caller)).resolves.toBe(4);
+    const commitIndex = await evaluate(paused, 'raft.node().commitIndex');
+    for (let frame = 0; frame <= caller + 1; frame++)
+      await expect(evaluate(paused, '$self.value.commit_index', frame)).resolves.toBe(commitIndex);
+    if (line.includes('&before')) await expect(evaluate(paused, '[index, $index.value]')).resolves.toEqual([5, 5]);
+    await remove();
+    start = resume;
+  }
+  await cdp.send('Debugger.disable');
+});
+
+test('a condition with an unknown method warns once, and Scope never does', { tags: 'chromium' }, async () => {
+  const { page, cdp, pauseAfter, scope, breakAt } = await openWithDebugger('#scenario=figure-8');
+  const warnings: string[] = [];
+  page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()));
+  await page.evaluate(async () => {
+    raft.step(60);
+    await raft.debugRun();
+  });
+  await breakAt('fn handle_append_entries(', 'self.configuration().is_joint()');
+  await breakAt(TRUNCATION);
+  const paused = await pauseAfter(() => page.evaluate(() => void setTimeout(raft.step, 0, 75)));
+  await expect(scope(paused)).resolves.toHaveProperty('$self.id', 2);
+  expect(warnings).toEqual([expect.stringMatching(/has no `configuration`.*current_term/)]);
+  await cdp.send('Debugger.disable');
+});
+
+test('without a breakpoint, no painted frame says that the run is paused', async () => {
+  const { page } = await open('#scenario=figure-8');
+  const banners = await page.evaluate(async () => {
+    await raft.debugRun();
+    raft.setAttribute('speed', '100');
+    raft.play();
+    const seen = new Set<string | undefined>();
+    while (raft.cluster.frame().header.step < 40) {
+      await new Promise(requestAnimationFrame);
+      seen.add(raft.shadowRoot?.querySelector('.mode-banner')?.textContent);
+    }
+    return [...seen];
+  });
+  expect(banners).toEqual([expect.stringContaining('Turn off')]);
+});
+
+test('at the pause for an earlier event, the whole page shows its step', { tags: 'chromium' }, async () => {
+  const { page, cdp, pauseAfter, evaluate } = await openWithDebugger('#scenario=joint-consensus');
+  await page.evaluate(() => void raft.step(122));
+  await page.getByRole('tab', { name: 'Events' }).click();
+  const row = page.locator('.row.event', { hasText: /S4 rejects/ }).first();
+  await row.hover();
+  const paused = await pauseAfter(() => row.getByRole('button', { name: /Debug/ }).click());
+  const textOf = (part: string) => evaluate(paused, `raft.shadowRoot.querySelector('${part}').innerText`);
+  await expect(textOf('.dock')).resolves.toContain('step 114');
+  await expect(textOf('.sentence')).resolves.toMatch(/114.*Step out/s);
+  await cdp.send('Debugger.disable');
+});
+
 test('a long log has its true length and positions, and an action during a pause is kept', {
   tags: 'chromium',
 }, async () => {

@@ -136,9 +136,9 @@ export async function attachDebugger(cdp: CDPSession) {
       const skipList = range ? [{ scriptId: debugScript(), start: at(range.start), end: at(range.end) }] : [];
       return pauseAfter(() => cdp.send(command, { skipList }));
     },
-    async evaluate({ callFrames: [top] }: Paused, expression: string) {
+    async evaluate({ callFrames }: Paused, expression: string, frame = 0) {
       const { result, exceptionDetails } = await cdp.send('Debugger.evaluateOnCallFrame', {
-        callFrameId: top?.callFrameId ?? '',
+        callFrameId: callFrames[frame]?.callFrameId ?? '',
         expression,
         returnByValue: true,
       });

@@ -65,8 +65,7 @@ function agrees({ rule, outcome, values }: Applied, cluster: Cluster): boolean {
       return holds === (values.entryTerm === values.currentTerm);
     case 'commitMajority':
       if (cluster.rules().some(({ name, on }) => name === 'majority' && !on)) return true;
-      // A joint configuration can lack its quorum with more than half of all voters.
-      return holds ? values.holders.length * 2 >= values.voters : values.holders.length < values.voters;
+      return holds === values.counts.every(({ have, need }) => have >= need);
     case 'backUp':
       return values.nextIndex <= values.from;
     case 'snapshotIsNew':
@@ -184,7 +183,20 @@ test('the consistency check and the rule of Figure 8 decide with their values', 
   expect(decided).toMatchObject({ rule: 'commitOwnTerm', outcome: 'failed', values: { entryTerm: 2, currentTerm: 4 } });
   expect(applied.find(({ rule }) => rule === 'commitMajority')?.values).toMatchObject({
     holders: [1, 2, 3],
-    voters: 5,
+    counts: [{ of: 'all', have: 3, need: 3 }],
+  });
+});
+
+test('a joint configuration has a count for each of its majorities', async () => {
+  using joint = await played('joint-consensus');
+  expect(explainStep(joint, 88).applied.find(({ rule }) => rule === 'commitMajority')).toMatchObject({
+    outcome: 'failed',
+    values: {
+      counts: [
+        { of: 'old', have: 3, need: 2 },
+        { of: 'new', have: 1, need: 2 },
+      ],
+    },
   });
 });
 
