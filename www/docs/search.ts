@@ -9,6 +9,8 @@ export interface Section {
   page: string;
   heading: string;
   text: string;
+  /** The factor by which its kind of page ranks higher or lower. */
+  weight: number;
 }
 
 export interface Hit extends Section {
@@ -25,20 +27,23 @@ export function createSearch(sections: Section[]): (query: string) => Hit[] {
     tokenize,
     searchOptions: {
       boost: { heading: 4, page: 2 },
-      combineWith: 'AND',
+      boostDocument: (id: number) => sections[id]?.weight ?? 1,
       prefix: true,
       fuzzy: (term) => (term.length > 4 ? 0.2 : false),
     },
   });
   index.addAll(sections.map((section, id) => ({ ...section, id })));
-  return (query) =>
-    index
-      .search(query)
+  return (query) => {
+    const found = index.search(query);
+    const most = Math.max(...found.map(({ queryTerms }) => queryTerms.length));
+    return found
+      .filter(({ queryTerms }) => queryTerms.length === most)
       .slice(0, MAX_HITS)
       .map(({ id, terms }) => {
         const section = sections[id] as Section;
         return { ...section, excerpt: excerpt(section.text, terms) };
       });
+  };
 }
 
 /** Terms consist of letters and digits, so they need no escaping. */

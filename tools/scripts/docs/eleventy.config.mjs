@@ -59,13 +59,22 @@ async function withReferences(texts) {
   );
 }
 
+/** The guides answer most questions. @type {(page: import('./pages.mjs').ManualPage) => number} */
+function searchWeight({ source, group }) {
+  if (source === 'CHANGELOG.md' || group === 'Contributing') return 0.3;
+  if (GENERATED.test(readFileSync(at(source), 'utf8'))) return 0.5;
+  return ['Start', 'Host', 'Embed', 'Debug'].includes(group) ? 1.5 : 1;
+}
+
 /** @returns {import('../../../www/docs/search.js').Section[]} */
 const searchEntries = ({ data: { entry }, content }) =>
-  sectionsOf(content).map(({ level, id, heading, text }) => ({
+  // The first page only lists the others, so its sections would have all words of many questions.
+  sectionsOf(entry.group ? content : '').map(({ level, id, heading, text }) => ({
     url: level === 1 ? linkTo(entry) : `${linkTo(entry)}#${id}`,
     page: entry.title,
     heading,
     text,
+    weight: searchWeight(entry),
   }));
 
 const bundleAssets = () =>

@@ -75,7 +75,7 @@ export const PAGES: Page[] = [
   },
   {
     id: 'docs/embedding.html',
-    title: { en: 'Make a figure', zh: '如何嵌入交互图' },
+    title: { en: 'Embedding a figure', zh: '如何嵌入交互图' },
     detail: {
       en: 'Docs · Put a figure in HTML, Markdown or an iframe',
       zh: '文档（英文） · 在 HTML、Markdown 或 iframe 中使用交互图',

@@ -1,0 +1,45 @@
+// The manual's search finds the answers to ordinary questions. It needs the built manual, but no browser.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { dist } from '../../../tools/scripts/build/paths.mjs';
+import { createSearch } from '../../docs/search.js';
+
+const search = createSearch(JSON.parse(readFileSync(join(dist, 'docs/search.json'), 'utf8')));
+const firstThree = (query: string) =>
+  search(query)
+    .slice(0, 3)
+    .map(({ url }) => url);
+
+test.for([
+  ['Why is my breakpoint not hit?', 'devtools-reference.html#if-it-does-not-work'],
+  ['export a GIF', 'embedding.html#export-a-picture'],
+  ['How do I change the election timeout?', 'site.html#change-the-election-timeout'],
+  ['How do I use raft-core in my Rust project?', 'cli.html#the-crates-as-dependencies'],
+  ['dark mode', 'embedding.html#recipes'],
+  ['CORS', 'hosting.html#figures-on-another-origin'],
+  ['bundle size', 'benchmarks.html#bundle-size'],
+  ['rust version', 'install.html#requirements'],
+  ['requirements', 'install.html#requirements'],
+  ['production ready', 'install.html#is-it-ready'],
+  ['windows', 'install.html#linux-macos-and-windows'],
+  // Questions about similar tools, reworded from these issues on GitHub.
+  ['Can I remove servers?', 'site.html#add-or-remove'], // ongardie/raftscope#16
+  ['embed in a React component', 'embedding.html#which-way|package.html#'], // asciinema/asciinema-player#63
+  ['play it in a GitHub readme', 'embedding.html#which-way'], // asciinema/asciinema-player#146
+  ['embed in Markdown with mkdocs', 'generators.html'], // asciinema/asciinema-player#103
+  ['my WordPress blog filters scripts', 'blogs.html#it-plays-in-the-preview'], // asciinema/asciinema-server#150
+  ['loop and autoplay', 'embedding.html#recipes'], // faressoft/terminalizer#94
+  ['Does it work offline?', 'hosting.html#offline-use'], // mermaid-js/mermaid#217
+  ['download as PNG', 'embedding.html#export-a-picture|pictures.html#png'], // mermaidjs/mermaid-live-editor#32
+  ['Is there a Docker image?', 'hosting.html'], // mermaidjs/mermaid-live-editor#8
+  ['local installation', 'install.html'], // mermaid-js/mermaid-live-editor#1312
+] as const)('"%s" finds its answer', { tags: 'quick' }, ([query, answer]) => {
+  expect(firstThree(query).join(' ')).toMatch(new RegExp(answer));
+});
+
+test('a word that the manual lacks changes no result', { tags: 'quick' }, () => {
+  expect(search('zzyzx')).toEqual([]);
+  expect(search('export zzyzx GIF')).toEqual(search('export GIF'));
+});
