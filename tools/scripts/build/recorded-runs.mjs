@@ -1,4 +1,7 @@
 // Records the built-in scenarios for the attribute `recorded`, as modules in www/src/generated/recorded/.
+//
+// The build records a built-in scenario again when it, its lesson, the engine or any module of the bundled recorder has
+// changed.
 
 import { once } from 'node:events';
 import { mkdirSync, rmSync } from 'node:fs';

@@ -1,4 +1,7 @@
 // Packs a baked figure, and the files that `bake` would copy for it, into one HTML file.
+//
+// The file loads the chunks as `blob:` modules, so their imports must be literal, and the static ones must have no cycle. What
+// only such a file needs is in its own script, so that no other figure downloads it.
 
 import type { PartList } from '../../../src/publish/bake/package-files.js';
 import { startTag } from '../../../src/publish/bake/page/tags.js';

@@ -1,3 +1,7 @@
+// An `Attempt` steps its run and asks the engine about the goal's conditions after every step. Undo continues on a new branch.
+// The YAML parser and the engine of the other designs are loaded on demand. The views get the attempt's run without the
+// abilities `act` and `cluster`, so only an offered move can change it.
+
 import { RaftError } from '../../engine/error.js';
 import { STATUS } from '../../engine/frame.js';
 import type { RunWith } from '../../engine/run.js';

@@ -1,4 +1,8 @@
 // Decides which views of a lesson fit into a box, and where they go. All sizes are CSS pixels.
+//
+// Each moment has a main view, which is derived from its highlights when the page is written. The element measures its box, and
+// adds as many other views as fit at their minimum sizes. The rest are behind tabs, and are neither mounted nor drawn. If the
+// main view needs more height, the element grows: first the text area shrinks, and then the page scrolls.
 
 import { MAIN_VIEWS, type MainView } from '../../model/lessons/main-view.js';
 import { minimumSize } from '../../panels/stage/geometry/geometry.js';

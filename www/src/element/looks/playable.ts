@@ -1,4 +1,7 @@
 // The extra code that an element with `allow` downloads. The engine is loaded later.
+//
+// A poster remembers a tap without JavaScript: each server has a circle with `tabindex="-1"`, and a style shows its `:focus`.
+// The element reads the tap from there, and carries it out when the run is shown.
 
 import { type AllowWord, checkAllow, parseAllow } from '../../model/figure/allow.js';
 import { scriptIn } from '../../model/figure/script-in-place.js';

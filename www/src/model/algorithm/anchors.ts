@@ -1,4 +1,7 @@
 // The lines of raft-core where its decisions are made. The build finds their numbers: see tools/scripts/build/core-places.mjs.
+//
+// The build fails if an anchor is missing or ambiguous. A browser test sets a breakpoint on each line that a built-in scenario
+// reaches, and fails unless it is hit.
 
 /** For each file of raft-core/src and each anchor: the name of a function, and a text that occurs in exactly one of its lines. */
 export const ANCHORS = {

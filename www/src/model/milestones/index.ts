@@ -1,4 +1,7 @@
 // Reads a run's milestones from its events. Every sentence of a move, a button or a post about the past comes from here.
+//
+// An entry is identified by its index and term, and belongs to the request whose event caused it. For a move, reading starts
+// 2,000 to 4,000 steps before it, so its caption does not mention older requests.
 
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';

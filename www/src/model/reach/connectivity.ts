@@ -1,4 +1,7 @@
 // Which servers are up, which of them can reach each other, and who can therefore lead. It needs no engine.
+//
+// It knows only the links. It decides where a move stops and whom `leader` means in a button, so its answers must stay as
+// released. For that reason `canLead` differs from `mayCampaign` for a server that is being removed.
 
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { RunState } from '../../engine/run.js';

@@ -1,4 +1,7 @@
 // Finds the steps at which Next change and Previous change stop. Heartbeats and other routine steps lie between them.
+//
+// There are three sets of stops: `basic` and `sandbox`, which `raft.nextChange()` keeps as released, and `page` for the site's
+// buttons. The buttons add no empty steps to a settled run: unless the state promises a change, they search a copy first.
 
 import type { Cluster } from '../../engine/cluster.js';
 import { type Frame, type FrameMessage, MESSAGE_KIND, ROLE } from '../../engine/frame.js';

@@ -1,4 +1,7 @@
 // Chooses the room that a baked figure needs for its whole run. element/size.css adds the parts up.
+//
+// The page's font is unknown, so the width of text is estimated. The result is the attribute `baked-size`, whose words each
+// select a style rule with one part's height.
 
 import { drawingHost } from '../../element/looks/figure-frame.js';
 import { type FigureOptions, showsTitle, viewsIn } from '../../model/figure/figure.js';

@@ -1,4 +1,7 @@
 // Collects the sentences of a post by step, and gives those who write them the facts of the whole run.
+//
+// The sentences of one step become a caption. Between two moves, only the first six and the last three of a recurring subject
+// are kept. Where the events leave a cause uncertain, a caption gives none.
 
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Cluster } from '../../engine.js';

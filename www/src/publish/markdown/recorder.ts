@@ -1,4 +1,6 @@
 // Runs the text of a fenced block in Node, for the Markdown plugins and the commands `bake`, `record` and `compile`.
+//
+// The Markdown plugins are synchronous, so they record a figure in a worker thread and wait.
 
 import { failureOf } from '../../engine/error.js';
 import { withLineEndAdvice } from '../../model/text-form/advice/line-ends.js';

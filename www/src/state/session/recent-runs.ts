@@ -1,4 +1,10 @@
 // What the run stack needs from the site's list of recent runs. `www/app/recent-runs` implements it, so no element downloads it.
+//
+// The database `raft-playground-runs` holds each run in the session's form, and a summary apart from it. A read before the
+// write would lose the save on leaving, so new work takes a fresh key, and the same transaction deletes the key that was last
+// read or written. A new position alone rewrites the run and not its summary, so it lists no deleted run again. A run's id
+// never changes, and ties it to its post. A tab of 0.1.10 keeps writing under one key, so its run moves to a fresh key when
+// another tab opens it.
 
 import type { Run } from '../../engine/run.js';
 import type { Source } from '../sources/source.js';

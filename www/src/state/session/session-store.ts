@@ -1,3 +1,7 @@
+// The database of sessions stays at version 1, because elements of earlier releases on the same origin open it. If Back
+// restores a page from the browser's cache after a later page has opened its session, the restored page stops saving that
+// session. Only the site then reloads.
+
 import type { DBSchema, IDBPObjectStore } from 'idb';
 import { Connection, StorageTimeoutError, withTimeout } from './connection.js';
 import type { RecentRuns } from './recent-runs.js';
