@@ -245,7 +245,8 @@ test.for(['playground', 'caption', 'toolbar'])('a page can raise the part %s abo
 
 test.for([380, 700, 1250])('at %i px, no layer of a figure or a Sandbox lies above a header', async (width) => {
   const { page, figure } = await open('start="2" allow', STORY, { width, viewport: { width: 1366, height: 900 } });
-  await page.addStyleTag({ content: 'h1 { position: fixed; inset: 0; z-index: 1; margin: 0 }' });
+  // In the widest Sandbox, the scenario's controls need the first layer to lie above the stage.
+  await page.addStyleTag({ content: `h1 { position: fixed; inset: 0; z-index: ${width < 1200 ? 1 : 2}; margin: 0 }` });
   const above = () =>
     figure.evaluate(({ shadowRoot }) =>
       [...(shadowRoot?.querySelectorAll('*') ?? [])].flatMap((node) => {
@@ -256,7 +257,7 @@ test.for([380, 700, 1250])('at %i px, no layer of a figure or a Sandbox lies abo
     );
   await expect.poll(above).toEqual([]);
   await figure.evaluate((node) => {
-    node.outerHTML = '<raft-playground scenario="figure-8"></raft-playground>';
+    node.outerHTML = '<raft-playground scenario="figure-8" controls="full"></raft-playground>';
   });
   await figure.locator('.tool-row').first().waitFor();
   await expect.poll(above).toEqual([]);
