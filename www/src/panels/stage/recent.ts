@@ -9,5 +9,5 @@ export const TABLE_ROOM_MS = 600;
 
 /** Whether a request is still pending, or was answered a moment ago. One that reached no server is left to the sentence. */
 export const isRecent = ({ operation, server, stale }: ClientFact, timeMs: number): boolean =>
-  (server !== null || operation.outcome !== 'failed') &&
+  (server !== null || operation.outcome !== 'fail') &&
   timeMs - (operation.returnedMs ?? timeMs) <= (stale ? STALE_READ_MS : ANSWER_MS);
