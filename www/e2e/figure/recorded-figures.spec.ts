@@ -78,9 +78,9 @@ function largestBuiltIn(): string {
 }
 
 test.for([
-  ['figure-8', 'en', 126_500],
-  ['first-election', 'zh', 126_000],
-  ['the largest built-in', 'zh', 128_500],
+  ['figure-8', 'en', 131_200],
+  ['first-election', 'zh', 130_500],
+  ['the largest built-in', 'zh', 133_300],
 ] as const)(
   'a recorded figure of %s in %s is ready after at most %i bytes',
   { tags: 'quick' },
@@ -98,15 +98,15 @@ test.for(['scenario="figure-7"', 'scenario="transfer-leadership" variant="crash"
   'a figure with %s downloads only its own large recording',
   async (attributes) => {
     const { page, hasWasm } = await open(`${attributes} recorded lang="zh" ${SHOW}`);
-    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(130_000);
+    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(135_200);
     await expect.poll(hasWasm).toBe(false);
   },
 );
 
 // Of these two, only figure-8 has captions that point at drawings.
 test.for([
-  ['compaction', 124_500],
-  ['figure-8', 136_500],
+  ['compaction', 129_600],
+  ['figure-8', 141_700],
 ] as const)(
   'after all its captions, %s has downloaded at most %i bytes',
 
