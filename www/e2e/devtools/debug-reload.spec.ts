@@ -106,7 +106,7 @@ test('Turn off holds after a return from the back/forward cache', { tags: ['quic
   await hasConsole(page);
   await page.evaluate('raft.debugRun()');
   await page.goto(`${url}docs/devtools.html`);
-  await page.evaluate(() => history.back());
+  await page.evaluate(() => void setTimeout(() => history.back()));
   await page.getByRole('button', { name: 'Turn off' }).click();
   await reload(page);
   await hasDecided(page);

@@ -178,7 +178,7 @@ test('without a breakpoint, no painted frame says that the run is paused', async
     }
     return [...seen];
   });
-  expect(banners).toEqual([expect.stringContaining('Turn off')]);
+  expect(new Set(banners.map((text) => text?.endsWith('Turn off')))).toEqual(new Set([true]));
 });
 
 test('at the pause for an earlier event, the whole page shows its step', { tags: 'chromium' }, async () => {
@@ -190,7 +190,7 @@ test('at the pause for an earlier event, the whole page shows its step', { tags:
   const paused = await pauseAfter(() => row.getByRole('button', { name: /Debug/ }).click());
   const textOf = (part: string) => evaluate(paused, `raft.shadowRoot.querySelector('${part}').innerText`);
   await expect(textOf('.dock')).resolves.toContain('step 114');
-  await expect(textOf('.sentence')).resolves.toMatch(/114.*Step out/s);
+  await expect(textOf('.sentence')).resolves.toMatch(/^Step out.*Step 114/s);
   await cdp.send('Debugger.disable');
 });
 

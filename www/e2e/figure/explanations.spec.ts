@@ -110,12 +110,12 @@ test('each run of a comparison is explained by itself', async () => {
 });
 
 test.for(['reduce', 'no-preference'] as const)(
-  'servers take new seats with motion set to %s',
+  'servers take new seats for a partition, with motion set to %s',
   async (reducedMotion) => {
-    const text = 'servers 3; elect S1; > Three.; change S1 S2 S3 S4 S5; > Five.';
+    const text = 'servers 5; elect S1; > Together.; partition S1 S3 | S2 S4 S5; wait 10ms; > Apart.';
     const { figure } = await open(text, { height: '400' }, { reducedMotion });
     const x = async (id: number) => (await figure.locator(`[data-server="${id}"] .halo`).boundingBox())?.x ?? 0;
-    await expect.poll(async () => Math.abs((await x(2)) + (await x(3)) - 2 * (await x(1)))).toBeLessThan(1);
+    await expect.poll(async () => Math.abs((await x(2)) + (await x(5)) - 2 * (await x(1)))).toBeLessThan(1);
     const seats = await figure.evaluate(async (element: Playground) => {
       const seat = () => element.shadowRoot?.querySelector('[data-server="2"]')?.getAttribute('transform');
       // The clock advances only by frames, so that a slow machine sees the same ones.

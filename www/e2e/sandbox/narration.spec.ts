@@ -114,6 +114,7 @@ test.each([
   ['zh-CN', '先点“写入”'],
 ])('in %s, the site’s Sandbox first suggests what to try, and offers the tour', async (locale, suggestion) => {
   await open('#sandbox', { locale });
+  await settle();
   await expect.poll(line).toContain(suggestion);
   await press('startTour');
   await press('skipTour');

@@ -165,6 +165,8 @@ test('Write and Write here follow one rule, and say what they will send', async 
   await element.getByRole('textbox', { name: 'Key' }).fill('colour');
   await element.getByRole('textbox', { name: 'Value' }).fill('dark teal');
   await page.keyboard.press('Enter');
+  await expect.poll(() => button('Write').getAttribute('title')).toBe('Write colour = dark teal');
+  await page.keyboard.press('Escape');
   await advance(100);
   await expect.poll(() => button('Write').getAttribute('title')).toBe('Write colour = 1');
   await button('Write').click();

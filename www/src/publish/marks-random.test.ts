@@ -271,10 +271,13 @@ async function checkRuns(first: number, count: number, off?: RuleName): Promise<
 }
 
 const USUAL = ['differs', 'overwritten', 'old leader', 'quorum', 'became leader', 'votes all', 'reach all'];
-const RARE = ['superseded', 'leaving', 'removed', 'learner', 'reach old', 'is leader'];
+const RARE = ['leaving', 'removed', 'learner', 'reach old', 'is leader'];
 
 test('a sample of runs', async () => {
-  await expect(checkRuns(1, 4)).resolves.toEqual(expect.arrayContaining(['quorum', 'became leader', 'votes all']));
+  const seen = new Set<string>();
+  // In 11 only an old leader is left running, and in 21 the newest log has compacted an index that conflicts.
+  for (const seed of [1, 11, 21]) await checkRun(seed, seen);
+  expect([...seen]).toEqual(expect.arrayContaining(['quorum', 'became leader', 'old leader', 'superseded']));
 });
 
 test.for(Array.from({ length: 15 }, (_, i) => 1 + 20 * i))('20 runs from seed %i', { tags: 'full' }, async (first) => {
