@@ -7,6 +7,7 @@ import { hasServer, reveals, targetsOf } from '../../../model/figure/highlight.j
 import { appearance, type FrameServer, type LogWindow } from '../../../model/index.js';
 import { isGivenEntry } from '../../../model/logs/given-logs.js';
 import type { FixedColumns } from '../../../panels/logs/columns.js';
+import { rowPxOf } from '../../../panels/logs/plan.js';
 import { type SnapshotForm, snapshotForms } from '../../../panels/logs/snapshots.js';
 import { describeLogRow } from '../../../ui/describe-server.js';
 import { box, type Mark, n, path } from '../../../ui/graphics/marks.js';
@@ -282,7 +283,9 @@ function drawBand(table: Table, band: Band, isLast: boolean): Block {
   const { scene, rows, left, right, compacted, longest, commits } = table;
   const { highlight } = scene;
   const { columns, lines } = band;
-  const height = table.fixed?.rowPx ?? rowHeight(lines);
+  // The rows of a figure leave room for its key.
+  const asFigure = table.figure?.stacks && lines <= 2 && rowPxOf({ rows: rows.length }, scene.logsHeight ?? 0);
+  const height = table.fixed?.rowPx ?? (asFigure || rowHeight(lines));
   const xOf = (at: number) => left + totalWidth(columns.filter(({ index }) => index < at));
   const marks: Mark[] = columns.map(({ index, width }) =>
     label(indexText(index, compacted), xOf(index) + width / 2, HEADER / 2, QUIET),
