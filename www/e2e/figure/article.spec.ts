@@ -147,5 +147,5 @@ test('the figure on the election restriction shows the command that is lost', as
   const { page } = await site.visit('blog-post.html', { viewport: { width: 1366, height: 660 } });
   const element = await figure(page, 'restriction');
   await element.locator('[data-moment]').last().click();
-  await expect.poll(() => element.locator('.overwritten .struck').allTextContents()).toEqual(['1 x=1']);
+  await expect.poll(() => element.locator('.log-cell .overwritten').allTextContents()).toEqual(['x=1']);
 });

@@ -65,7 +65,12 @@ const collisions = (page: Page) =>
 test.for(CASES)('$name at $width px: nothing moves, and no label touches anything', async ({ story, width }) => {
   const page = await openPost(site, textOf(story), width);
   const last = story.split('>').length - 1;
-  const places = () => centres(page, ':is(.ring .name, .log-view .index, .who-button)');
+  // The text of a row's head begins with the role.
+  const places = async () =>
+    (await centres(page, ':is(.ring .name, .log-view .index, .who-button)')).map((one) => ({
+      ...one,
+      text: one.text.split(' ').at(-1),
+    }));
   await goTo(page, last);
   const final = await places();
   for (let number = 1; number <= last; number++) {

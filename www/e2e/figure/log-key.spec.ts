@@ -46,8 +46,8 @@ test.for([
 });
 
 test.each([
-  ['long logs', `${LED}\n${WRITES}`, 680, 7],
-  ['long logs', `${LED}\n${WRITES}`, 336, 7],
+  ['long logs', `${LED}\n${WRITES}`, 680, 4],
+  ['long logs', `${LED}\n${WRITES}`, 336, 4],
   ['an overwritten entry', `${LED}\nisolate S1\nwrite y = 1 to S1\nelect S2\nwrite x = 2\nheal\nwait 1s`, 680, 1],
 ])('the poster of %s has the columns and the key of its figure (%#)', async (_, lines, width, first) => {
   const text = `start 1\n${lines}\n> Look.`;

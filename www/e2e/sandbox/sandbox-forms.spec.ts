@@ -40,7 +40,9 @@ test.each([
   for (const gap of [form.top - top.top, form.left - side.left, form.right - side.right, form.bottom - side.bottom])
     expect(Math.abs(gap)).toBeLessThanOrEqual(1);
   await element.getByRole('tablist').waitFor({ state: 'hidden' });
-  await sandbox.act((cluster) => void cluster.crash(2));
+  await sandbox.act((cluster) => {
+    for (const id of [1, 2, 3]) cluster.crash(id);
+  });
   await button('Why is nothing happening?').click();
   await expect.poll(() => isInView(element.getByRole('tablist'))).toBe(true);
 });

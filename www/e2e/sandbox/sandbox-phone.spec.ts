@@ -48,6 +48,10 @@ test('an asynchronous primary answers at once, so it does not ask for Play', asy
 
 test('the answer to "Why is nothing happening?" comes into view each time it is asked', async () => {
   const element = await ready((await site.visit(SANDBOX, PHONE)).page);
+  await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => {
+    for (const id of [1, 2, 3]) node.cluster?.crash(id);
+    node.refresh();
+  });
   for (let i = 0; i < 2; i++) {
     await element.locator('.workspace').evaluate((node) => node.scrollTo(0, 0));
     await element.locator('.ask-why').click();

@@ -90,7 +90,8 @@ test('a server joins and gets its vote, and a joint configuration removes anothe
   await expect.poll(() => element.locator('.notice').innerText()).toMatch(/^No change is due.*ignore campaigns/);
   await element.locator('[data-server="3"]').click();
   await element.getByRole('heading', { name: 'Server 3 · Candidate · removed' }).waitFor();
-  await element.getByRole('menuitem', { name: 'Make leader', disabled: true }).waitFor();
+  await element.getByRole('menuitem', { name: 'Crash' }).waitFor();
+  await expect.poll(() => element.getByRole('menuitem', { name: 'Make leader' }).count()).toBe(0);
 });
 
 test('Add server says when no spare is left', async () => {
