@@ -15,8 +15,14 @@ export function togglePopup({ currentTarget }: Event): void {
 function open(button: HTMLElement, popup: HTMLElement): void {
   const listeners = new AbortController();
   const options = { capture: true, signal: listeners.signal };
+  const bar = button.closest('.tool-row, .transport');
+  const expand = (isOpen: boolean) => {
+    button.ariaExpanded = String(isOpen);
+    // For base.css. Another popup of this bar may be open too.
+    bar?.toggleAttribute('data-popup', bar.querySelector('[aria-expanded="true"] + .popup') !== null);
+  };
   const close = () => {
-    button.ariaExpanded = 'false';
+    expand(false);
     listeners.abort();
   };
   const returnToButton = () => {
@@ -32,7 +38,7 @@ function open(button: HTMLElement, popup: HTMLElement): void {
     event.stopPropagation();
     returnToButton();
   };
-  button.ariaExpanded = 'true';
+  expand(true);
   closers.set(button, close);
   addEventListener('pointerdown', closeFromOutside, options);
   addEventListener('keydown', closeOnEscape, options);
