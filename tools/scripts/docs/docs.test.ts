@@ -12,8 +12,8 @@ import { parseJsonc } from '../../../www/src/util/json.js';
 import { Workshop } from '../../../www/src/workshop.js';
 import { fixture, RELEASES, runProgram } from '../../../www/testing/examples.js';
 import { openCluster } from '../../../www/testing/open-cluster.js';
-import { RUST_VERSION } from '../build/prerequisites.mjs';
 import { at } from '../build/paths.mjs';
+import { RUST_VERSION } from '../build/prerequisites.mjs';
 import { manualPages } from './pages.mjs';
 import { blogsReference } from './reference/blogs.mjs';
 import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from './source.mjs';
@@ -56,7 +56,8 @@ test('the code that the guides to debugging name is in replication.rs', () => {
   const read = (file: string) => readFileSync(at(file), 'utf8');
   const source = read('raft-core/src/node/replication.rs');
   const [, section = ''] = /## Change a line and see it\n(.*?)\n## /s.exec(read('docs/devtools.md')) ?? [];
-  for (const guide of ['docs/devtools.md', 'docs/README.zh.md']) expect(read(guide)).toContain('`fn handle_append_entries`');
+  for (const guide of ['docs/devtools.md', 'docs/README.zh.md'])
+    expect(read(guide)).toContain('`fn handle_append_entries`');
   expect(source).toContain('fn handle_append_entries(');
   const [body] = /fn maybe_commit\(.*?\n {4}\}/s.exec(source) ?? [];
   for (const code of ['fn maybe_commit', 'Rule::CommitCurrentTermOnly', 'self.commit_to(index)'])
