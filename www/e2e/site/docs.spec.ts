@@ -46,7 +46,9 @@ test('the sidebar shows the three uses, and opens another group only on its page
   const link = (name: string) =>
     page.getByRole('navigation', { name: 'Manual' }).getByRole('link', { name, exact: true });
   const shown = (...names: string[]) => Promise.all(names.map((name) => link(name).isVisible()));
-  await expect.poll(() => shown('Hosting', 'Embedding a figure', 'Debugging in the browser')).toEqual([true, true, true]);
+  await expect
+    .poll(() => shown('Hosting', 'Embedding a figure', 'Debugging in the browser'))
+    .toEqual([true, true, true]);
   await expect
     .poll(() => shown('Lessons', 'The explorer', 'Benchmarks', 'Tests'))
     .toEqual([false, false, false, false]);
