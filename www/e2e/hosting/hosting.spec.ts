@@ -304,7 +304,7 @@ async function visitWithSaveData(host: StaticHost): Promise<Page> {
   return page;
 }
 
-test('under Save-Data, the first page takes under 300 kB and no wasm until the site is saved', {
+test('under Save-Data, the first page stays small, and takes no wasm until the site is saved', {
   tags: 'chromium',
 }, async () => {
   const host = await startStaticHost();
@@ -314,7 +314,7 @@ test('under Save-Data, the first page takes under 300 kB and no wasm until the s
   await expect(registrations(page)).resolves.toBe(0);
   expect(host.requests.filter((path) => /\.wasm$|^sw\.js$/.test(path))).toEqual([]);
   const sizes = host.requests.map((path) => gzipSync(readFileSync(join(host.folder, path))).length);
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(300_000);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(245_300);
 
   await expect(saveForOffline(page)).resolves.toBe('The whole site is saved.');
   host.isUp = false;
