@@ -38,7 +38,7 @@ test('a solved puzzle is marked in the list, and its moves are in the address', 
   await expect.poll(() => resultOf(page, puzzle.id)).toBe('solved');
   await page.locator(`[data-challenge="${puzzle.id}"]:focus`).waitFor();
   await page.reload();
-  await expect.poll(() => page.innerText('.puzzles .progress')).toBe(`1 of ${puzzles.length} solved`);
+  await expect.poll(() => page.innerText('.puzzles .progress')).toBe(`1 of ${puzzles.length} puzzles solved`);
   await expect
     .poll(() => page.evaluate(() => localStorage.getItem('raft-playground:finished-lessons')))
     .toBe('["figure-8"]');

@@ -59,7 +59,8 @@ export async function startStaticHost(
     if (host.hanging.has(path)) return;
     const status = host.statuses[path];
     if (status) return void response.writeHead(status).end();
-    const body = pathname.startsWith(BASE) ? await readFile(join(folder, path)).catch(() => null) : null;
+    const isInside = (host.hasCleanAddresses ? `${pathname}/` : pathname).startsWith(BASE);
+    const body = isInside ? await readFile(join(folder, path)).catch(() => null) : null;
     if (body && host.addsNonces && path.endsWith('.html')) {
       const nonce = `request${host.requests.length}`;
       const policy = `script-src 'nonce-${nonce}' 'strict-dynamic' 'wasm-unsafe-eval'; worker-src 'self'`;
