@@ -120,7 +120,7 @@ test('a menu works with the keyboard, and axe finds no fault in it', async () =>
   // WebDriver has no code for the menu key.
   await server(leader).press(browserName === 'chromium' ? 'ContextMenu' : 'Shift+F10');
   await expect.poll(focused).toBe('crash');
-  await expect.poll(() => menu().locator('[data-item="elect"]').isDisabled()).toBe(true);
+  await expect.poll(() => menu().locator('[data-item="elect"]').count()).toBe(0);
   await expect.poll(() => faults(page)).toEqual([]);
   await page.keyboard.press('ArrowUp');
   await expect.poll(focused).toBe('page');
