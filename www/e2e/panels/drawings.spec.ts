@@ -79,8 +79,8 @@ test.for([
   expect(problems).toEqual([]);
 });
 
-test('in a narrow figure, distant entries give way to the names of highlighted ones', async () => {
-  const { page } = await open('scenario="fast-backup" start="5" show="ring logs" highlight="S1#2-5"', 340);
+test.for([340, 358])('at %i px, distant entries give way to the names of highlighted ones', async (width) => {
+  const { page } = await open('scenario="fast-backup" start="5" show="ring logs" highlight="S1#2-5"', width);
   await expect
     .poll(() => page.locator('.log-cell.highlighted .entry-text').allTextContents())
     .toEqual(['no-op', 'kept=1', 'kept=2', 'kept=3']);
