@@ -6,6 +6,7 @@ import type { RaftConsole } from '../../src/devtools.js';
 import type { Cluster } from '../../src/engine.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { useSite } from '../support/harness.js';
+import { navigateBy } from '../support/navigate.js';
 import { overPlainHttp } from '../support/plain-http.js';
 import { attachDebugger, breakpointRange, mappedRanges } from './debugger.js';
 
@@ -106,7 +107,7 @@ test('Turn off holds after a return from the back/forward cache', { tags: ['quic
   await hasConsole(page);
   await page.evaluate('raft.debugRun()');
   await page.goto(`${url}docs/devtools.html`);
-  await page.evaluate(() => void setTimeout(() => history.back()));
+  await navigateBy(page, 'history.back()');
   await page.getByRole('button', { name: 'Turn off' }).click();
   await reload(page);
   await hasDecided(page);

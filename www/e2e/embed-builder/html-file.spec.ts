@@ -16,6 +16,7 @@ import { faults } from '../support/axe.js';
 import { ready } from '../support/element.js';
 import { useBlog } from '../support/foreign.js';
 import { useSite, type VisitOptions } from '../support/harness.js';
+import { navigateBy } from '../support/navigate.js';
 import { saved } from '../support/saving.js';
 
 const site = useSite();
@@ -140,7 +141,7 @@ test('a built-in scenario compares its rule, and reopens with its options', asyn
   const page = await builder({ script: TEXT });
   await drop(page.locator('.cm-content'), html);
   await page.locator('raft-playground[scenario="figure-8"][compare]:not(.loading)').waitFor();
-  await page.evaluate(() => history.back());
+  await navigateBy(page, 'history.back()');
   await expect.poll(() => page.locator('.cm-line').allTextContents()).toEqual(TEXT.split('\n'));
 });
 

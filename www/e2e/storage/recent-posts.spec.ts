@@ -7,6 +7,7 @@ import { faults } from '../support/axe.js';
 import { replaceText } from '../support/builder-text.js';
 import { ready } from '../support/element.js';
 import { useSite, type Visit, watch } from '../support/harness.js';
+import { navigateBy } from '../support/navigate.js';
 import { overPlainHttp } from '../support/plain-http.js';
 import { saved } from '../support/saving.js';
 
@@ -251,7 +252,7 @@ test('a page that Back has restored does not overwrite later edits', { tags: 'ch
   await expectText(second);
   await replaceText(second, `${TEXT}\ntitle Second`);
   // The headless shell has no back/forward cache, and loads the page again.
-  await first.evaluate(() => history.back());
+  await navigateBy(first, 'history.back()');
   await expectText(first);
   await expect(titles(first)).resolves.toEqual(['Second']);
   await replaceText(first, `${TEXT}\ntitle First`);

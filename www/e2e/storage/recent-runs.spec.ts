@@ -7,6 +7,7 @@ import { faultsIn } from '../support/axe.js';
 import { openPanel, position, ready } from '../support/element.js';
 import { useSite, watch } from '../support/harness.js';
 import { changeStored, keeps } from '../support/kept.js';
+import { navigateBy } from '../support/navigate.js';
 import { overPlainHttp } from '../support/plain-http.js';
 import { followBarLink } from '../support/site-bar.js';
 
@@ -326,7 +327,7 @@ async function startOverPlainHttp(path = THREE, pages = {}): Promise<string> {
 
 /** Goes back to a page that is in the back/forward cache. */
 async function restore(steps: number, path: string): Promise<void> {
-  await page.evaluate((steps) => history.go(-steps), steps);
+  await navigateBy(page, `history.go(-${steps})`);
   await expect.poll(() => page.evaluate((path) => sessionStorage.getItem(path), path)).toBe('restored');
 }
 
@@ -385,7 +386,7 @@ test("another site's stale page is not reloaded, and does not save", { tags: ['q
   const newest = await act('later');
   await restore(2, '/post.html');
   await expect(hash()).resolves.toBe(old);
-  await page.evaluate(() => location.reload());
+  await navigateBy(page, 'location.reload()');
   await expect.poll(hash).toBe(newest);
 });
 

@@ -12,7 +12,7 @@ const HOST = 'classroom.test';
 /**
  * Starts a server and a Chromium for the current test. `url` ends in a slash, and `pages` adds HTML by file name.
  * The headless shell has no such cache, so a test that needs it is quick or nightly.
- * A restored page has no `load` event, so go back with `history.back()` and wait for what the page shows.
+ * A restored page has no `load` event, so go back with `navigateBy` and `history.back()`.
  */
 export async function overPlainHttp(
   options: BrowserContextOptions = {},
