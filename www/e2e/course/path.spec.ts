@@ -76,7 +76,7 @@ test('the whole path is played by touch, from the crash on the home page', async
   await tap(page.getByRole('banner').getByRole('link', { name: /^(Learn|学习)$/ }));
   await expect
     .poll(() => page.locator('.landing:visible .progress').textContent())
-    .toBe(`${path.length} of ${path.length} finished`);
+    .toBe(`${path.length} of ${path.length} parts finished`);
   expect(problems).toEqual([]);
 });
 
