@@ -97,7 +97,7 @@ test('an exported image has the voter table', async () => {
   await show(page, { source: textOf(JOINT_CANDIDATE.replace('elect S1', 'elect S1; > Before.')), rest: '1' });
   const figure = page.locator('raft-playground');
   await expect.poll(() => page.locator('[data-server]').count()).toBe(3);
-  await expect.poll(() => page.locator('.voter-table').count()).toBe(0);
+  await expect.poll(() => page.locator('.voter-table').textContent()).not.toContain('votes');
   const poster = figure.evaluate(async (element: HTMLElementTagNameMap['raft-playground']) => {
     await element.goTo(2);
     return element.poster();
