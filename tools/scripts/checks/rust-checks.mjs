@@ -9,7 +9,7 @@ import { wasmCargo, XTASK } from '../build/wasm.mjs';
 import { lint } from './rust-lints.mjs';
 
 /** The commit whose public API later versions keep. */
-const RELEASE = '9632b105';
+const RELEASE = '1a76faa2';
 
 /** The published libraries. */
 const LIBRARIES = ['-p', 'raft-core', '-p', 'raft-sim'];
