@@ -4,12 +4,12 @@ import { withoutEmptyMaps } from './tools/scripts/build/data-chunks.mjs';
 import { debugModule } from './tools/scripts/build/debug-module.mjs';
 import { ALL_PARTS, SITE_CHUNKS } from './tools/scripts/build/downloads.mjs';
 import { flatImports } from './tools/scripts/build/flat-imports.mjs';
-import { listFolder } from './tools/scripts/build/folders.mjs';
+import { isIgnoredByDebugger } from './tools/scripts/build/ignore-list.mjs';
 import { leanSchema } from './tools/scripts/build/lean-schema.mjs';
 import { ownCopy } from './tools/scripts/build/own-copy.mjs';
 import { bakedFiles } from './tools/scripts/build/package/baked-files.mjs';
 import { bundlerImports } from './tools/scripts/build/package/bundlers.mjs';
-import { anyModule, at, either, sourceOf } from './tools/scripts/build/paths.mjs';
+import { sourceOf } from './tools/scripts/build/paths.mjs';
 import { plainImports } from './tools/scripts/build/plain-imports.mjs';
 import { isRecordedModule, recordedModules } from './tools/scripts/build/recorded-runs.mjs';
 import { CSS_TARGET } from './tools/scripts/build/supported-browsers.mjs';
@@ -64,18 +64,6 @@ const chunkFileNames = ({ name, facadeModuleId }: { name: string; facadeModuleId
     ? 'assets/played-[hash].js'
     : `assets/${name.replace(/[^\w-]/g, '_').replace(/^_+/, '')}-[hash].js`;
 
-/** A debugger hides these frames and never steps into them. The debug engine calls the reader at every line. */
-const IGNORED_BY_DEBUGGER = either(
-  /node_modules|\/generated\//,
-  anyModule(
-    'devtools/async-stack',
-    'devtools/debug-engine/rust-value',
-    ...listFolder(at('www/src/devtools/reader'))
-      .filter((file) => file.endsWith('.ts'))
-      .map((file) => `devtools/reader/${file.replace(/\.ts$/, '')}`),
-  ),
-);
-
 export default defineConfig({
   root: 'www',
   // Relative addresses, so that the site runs under any path.
@@ -109,7 +97,7 @@ export default defineConfig({
   ],
   // Views only draw; the base class for elements that `lit` also brings would go with every page unused.
   resolve: { alias: [{ find: /^lit$/, replacement: 'lit/html.js' }] },
-  server: { sourcemapIgnoreList: (path) => IGNORED_BY_DEBUGGER.test(path) },
+  server: { sourcemapIgnoreList: isIgnoredByDebugger },
   build: {
     outDir: '../dist',
     emptyOutDir: true,
@@ -163,7 +151,7 @@ export default defineConfig({
             reserved: ['event', 'causes', 'before', 'after', 'input', 'source'],
           },
         },
-        sourcemapIgnoreList: IGNORED_BY_DEBUGGER,
+        sourcemapIgnoreList: isIgnoredByDebugger,
         entryFileNames: ({ name }) => (STABLE.has(name) ? '[name].js' : 'assets/[name]-[hash].js'),
         chunkFileNames,
         assetFileNames,

@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { extname, join, relative } from 'node:path';
+import { extname, join, relative, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { DIST } from './baker.mjs';
 import { copiedNames, NO_HOME } from './copy-files.mjs';
@@ -45,7 +45,7 @@ export function sitePages() {
   return Object.fromEntries(
     files.flatMap(({ parentPath, name }) => {
       const file = join(parentPath, name);
-      const path = `/site/${relative(dist, file)}`;
+      const path = `/site/${relative(dist, file).replaceAll(sep, '/')}`;
       return [path, path.replace(/\/index\.html$/, '/')].map((one) => [one, pathToFileURL(file)]);
     }),
   );

@@ -1,7 +1,7 @@
 // How large the modules are, as files and as they travel, and what a page loads before it can be used.
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { at, dist, generated } from './build/paths.mjs';
 import { precacheEntries } from './build/service-worker.mjs';
@@ -21,7 +21,7 @@ if (existsSync(dist)) {
     .map((name) => join(dist, name))
     .filter((file) => statSync(file).isFile());
   const scripts = (ofWorkshop) =>
-    files.filter((file) => file.endsWith('.js') && /(workshop|worker|server)[^/]*\.js$/.test(file) === ofWorkshop);
+    files.filter((file) => file.endsWith('.js') && /workshop|worker|server/.test(basename(file)) === ofWorkshop);
   row('scripts of the site', scripts(false));
   row('scripts of the workshop', scripts(true));
   const { runnerImport } = await import('vite');

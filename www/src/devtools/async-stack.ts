@@ -1,4 +1,4 @@
-// vite.config.ts puts this file on the debugger's ignore list, so that its frames do not stand between the labels.
+// The build puts this file on the debugger's ignore list, so that its frames do not stand between the labels.
 
 interface Task {
   run<T>(work: () => T): T;

@@ -1,5 +1,5 @@
 // The active functions of raft-core and their variables. The debug module calls this through the imports that
-// tools/xtask/src/refresh.rs adds. vite.config.ts puts this folder on the debugger's ignore list, so that F11 does not enter it.
+// tools/xtask/src/refresh.rs adds. The build puts this folder on the debugger's ignore list, so that F11 does not enter it.
 
 import type { Value } from '../debug-engine/rust-value.js';
 import { Decoder, POINTER_BYTES } from './decode.js';
