@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { at } from './paths.mjs';
-import { ask, run } from './run.mjs';
-import { howToAdd, isFromRustup, preferRust } from './rustup.mjs';
+import { ask } from './run.mjs';
+import { activeRust, addToRust, howToAdd, isFromRustup, preferRust } from './rustup.mjs';
 import { Missing, step } from './step.mjs';
 
 /** Whether dotted version `have` is at least `want`. */
@@ -63,12 +63,10 @@ export const debugEngineFailure = (cause, version) =>
 export async function requireRust() {
   const want = RUST_VERSION;
   await preferRust(want);
-  const cargo = ask('cargo', ['--version']);
-  const rustc = ask('rustc', ['--version']);
-  if (cargo === undefined || rustc === undefined) {
+  const have = activeRust();
+  if (have === undefined) {
     throw new Missing(`Rust was not found: install Rust ${want} or newer from https://rustup.rs.`);
   }
-  const have = rustc.split(' ')[1];
   if (!atLeast(have, want)) {
     const how = isFromRustup() ? 'by `rustup update stable`' : 'from https://rustup.rs';
     throw new Missing(`Rust ${have} is too old: install Rust ${want} or newer, for example ${how}.`);
@@ -79,7 +77,7 @@ export async function requireRust() {
       process.platform === 'darwin' ? '`xcode-select --install`' : 'on Debian: `apt-get install gcc libc6-dev`';
     throw new Missing(`No C linker was found: install one (${how}).`);
   }
-  if (isNewerRust(rustc))
+  if (isNewerRust(have))
     process.once('exit', (code) => {
       if (code !== 0) console.error(`This ran with Rust ${have}. The project is tested with Rust ${want}.`);
     });
@@ -97,7 +95,7 @@ export async function ensureRustComponents() {
     ['rustfmt', 'clippy'].filter((name) => ask('cargo', [name.replace('rust', ''), '--version']) === undefined);
   if (missing().length === 0) return;
   await step('rustfmt and clippy', async (note) => {
-    const cause = isFromRustup() && (await run('rustup', ['component', 'add', ...missing()]).catch((error) => error));
+    const cause = isFromRustup() && (await addToRust('component', missing()));
     if (missing().length > 0) {
       const names = missing().join(' ');
       throw new Missing(`${names} could not be installed: ${howToAdd('component', names)}.`, { cause });

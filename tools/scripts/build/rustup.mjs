@@ -1,14 +1,27 @@
-// Chooses the compiler. The debugger depends on its details, so the scripts prefer the version that is tested.
-// A rust-toolchain.toml could not fall back to the user's Rust where that version cannot be downloaded.
+// Chooses the compiler. The debugger depends on its details, so the scripts use the tested Rust if it is complete, can be
+// installed or can be given its target. Otherwise they keep the user's Rust and say why.
+// A rust-toolchain.toml could not fall back like that.
 
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { ask, run } from './run.mjs';
-import { print, step } from './step.mjs';
+import { Missing, print, step } from './step.mjs';
 
-const INSTALL = ['--profile', 'minimal', '--target', 'wasm32-unknown-unknown', '--no-self-update'];
-const INSTALL_MS = 20 * 60_000;
+export const TRIPLE = 'wasm32-unknown-unknown';
 
-/** Asks without letting rustup download a toolchain unseen. @type {(program: string, ...args: string[]) => string} */
-const probe = (program, ...args) => ask(program, args, { RUSTUP_AUTO_INSTALL: '0' }) ?? '';
+/** Followed by a process id, it names a file in rustup's home folder. */
+const MARKER = 'raft-playground-installing-';
+
+/** Without this, rustup downloads a missing default toolchain unasked. */
+const NO_AUTO_INSTALL = { RUSTUP_AUTO_INSTALL: '0' };
+
+/** @type {(program: string, ...args: string[]) => string} */
+const probe = (program, ...args) => ask(program, args, NO_AUTO_INSTALL) ?? '';
+
+const rustupHome = () => probe('rustup', 'show', 'home');
+
+/** The version of the Rust on the path, if its `rustc` and `cargo` both run. */
+export const activeRust = () => (probe('cargo', '--version') ? probe('rustc', '--version').split(' ')[1] : undefined);
 
 /** Whether the `rustc` on the path is the one that rustup selects. */
 export function isFromRustup() {
@@ -17,33 +30,142 @@ export function isFromRustup() {
 }
 
 /**
- * Makes the commands that follow use Rust `tested`, if rustup can provide it and the user has not chosen another.
+ * Chooses the Rust of the commands that follow.
  *
  * @param {string} tested A version without a patch number.
  * @returns {Promise<void>}
  */
 export async function preferRust(tested) {
-  const [, own] = probe('rustc', '--version').split(' ');
-  if (!own || own.startsWith(`${tested}.`)) return;
-  await step('Rust', async (note) => {
-    const keepOwn = (/** @type {string} */ reason) =>
-      note(`using ${own} instead of the tested ${tested}, because ${reason}`);
-    if (!isFromRustup()) return keepOwn('it does not come from rustup');
-    if (process.env.RUSTUP_TOOLCHAIN || /overrid/.test(probe('rustup', 'show', 'active-toolchain')))
-      return keepOwn('you have selected it');
-    // For rustup, 1.95 and 1.95.0 are two toolchains.
-    const find = () => [tested, `${tested}.0`].find((name) => probe('rustc', `+${name}`, '--version'));
-    if (!find()) {
-      if (process.env.RUSTUP_AUTO_INSTALL === '0') return keepOwn('downloads are off (RUSTUP_AUTO_INSTALL=0)');
-      print(`Installing Rust ${tested} beside your ${own}, with up to 700 MB. RUSTUP_AUTO_INSTALL=0 refuses this.\n`);
-      await run('rustup', ['toolchain', 'install', tested, ...INSTALL], { timeoutMs: INSTALL_MS }).catch(() => {});
-    }
-    const toolchain = find();
-    if (!toolchain) return keepOwn(`\`rustup toolchain install ${tested}\` failed`);
-    process.env.RUSTUP_TOOLCHAIN = toolchain;
-    note(`using the tested ${tested}`);
-  });
+  const own = activeRust();
+  if (own ? own.startsWith(`${tested}.`) : !rustupHome()) return;
+  let outcome = `using the tested ${tested}`;
+  try {
+    if (own && !isFromRustup()) throw new Missing('Your Rust does not come from rustup.');
+    const selected = selectedByUser();
+    if (selected && own) throw new Missing('You have selected it.');
+    if (selected)
+      throw new Missing(
+        `You have selected ${selected}: run \`rustup toolchain uninstall ${selected}\` if it is there, and install it.`,
+      );
+    // This is outside a step, whose status line would overwrite rustup's progress.
+    process.env.RUSTUP_TOOLCHAIN = findComplete(tested) ?? (await withRustupLock(() => install(tested)));
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : error;
+    if (!own) throw new Missing(`No working Rust was found. ${reason}`);
+    outcome = `using ${own} instead of the tested ${tested}. ${reason}`;
+  }
+  if (!activeRust())
+    throw new Missing(
+      `Rust ${tested} is installed, but rustup's \`cargo\` and \`rustc\` are not on the path: add their folder to PATH.`,
+    );
+  await step('Rust', (note) => note(outcome));
 }
+
+/** The toolchain that a variable or an override names. A default is not a choice for this project. */
+const selectedByUser = () =>
+  process.env.RUSTUP_TOOLCHAIN || /^(\S+) .*overrid/.exec(probe('rustup', 'show', 'active-toolchain'))?.[1];
+
+/** For rustup, 1.95 and 1.95.0 are two toolchains. @param {string} version */
+function installedNames(version) {
+  const lines = probe('rustup', 'toolchain', 'list').split('\n');
+  return [version, `${version}.0`].filter((name) => lines.some((line) => line.startsWith(`${name}-`)));
+}
+
+/** The targets of a toolchain, or none if it is broken. rustup lists none after an interrupted install. @param {string} name */
+function targetsOf(name) {
+  const runs = (/** @type {string} */ program) => {
+    const path = probe('rustup', 'which', program, '--toolchain', name);
+    return path && probe(path, '--version');
+  };
+  return runs('rustc') && runs('cargo') ? probe('rustup', 'target', 'list', '--installed', '--toolchain', name) : '';
+}
+
+/** @param {string} version */
+const findComplete = (version) => installedNames(version).find((name) => targetsOf(name).includes(TRIPLE));
+
+/** Installs a version, or only its missing target, and resolves to the toolchain's name. @param {string} version */
+async function install(version) {
+  const names = installedNames(version);
+  const name = names.find(targetsOf);
+  const broken = (toolchain = version) =>
+    new Missing(`Rust ${toolchain} is incomplete: run \`rustup toolchain uninstall ${toolchain}\`, and try again.`);
+  // rustup would repair it with its default profile, which is twice as large, or not at all.
+  if (!name && names.length > 0) throw broken(names[0]);
+
+  const what = name ? `the WebAssembly target of Rust ${name}` : `Rust ${version}`;
+  const refusal = downloadRefusal();
+  if (refusal) throw new Missing(`Downloads are off (${refusal}), and ${what} is not installed.`);
+  print(`Installing ${what}${name ? '' : ', with up to 700 MB'}. RUSTUP_AUTO_INSTALL=0 refuses this.\n`);
+  const args = name
+    ? ['target', 'add', TRIPLE, '--toolchain', name]
+    : ['toolchain', 'install', version, '--profile', 'minimal', '--target', TRIPLE, '--no-self-update'];
+  await run('rustup', args, { inherit: true, env: NO_AUTO_INSTALL }).catch(() => {
+    throw new Missing(
+      `rustup could not install ${what}: see its error above. RUSTUP_AUTO_INSTALL=0 skips the download.`,
+    );
+  });
+  const complete = findComplete(version);
+  if (!complete) throw broken(name);
+  return complete;
+}
+
+/** How the user has turned downloads off, if they have. As in rustup, the variable overrides the setting. */
+function downloadRefusal() {
+  const variable = process.env.RUSTUP_AUTO_INSTALL;
+  if (variable) return variable === '0' ? 'RUSTUP_AUTO_INSTALL=0' : undefined;
+  // No command of rustup prints this setting.
+  const settings = join(rustupHome(), 'settings.toml');
+  const isOff = existsSync(settings) && /^auto_install *= *"disable"/m.test(readFileSync(settings, 'utf8'));
+  return isOff ? '`rustup set auto-install disable`' : undefined;
+}
+
+/**
+ * Does work that installs with rustup, or throws `Missing` if another command is doing so. rustup has no lock, and two installs at
+ * once can break a toolchain. Each command writes its marker before it looks for others, so two never both go ahead.
+ *
+ * @template T
+ * @param {() => Promise<T>} work
+ * @returns {Promise<T>}
+ */
+async function withRustupLock(work) {
+  const home = rustupHome();
+  const own = MARKER + process.pid;
+  writeFileSync(join(home, own), '');
+  try {
+    for (const other of readdirSync(home).filter((name) => name.startsWith(MARKER) && name !== own)) {
+      const pid = Number(other.slice(MARKER.length));
+      if (isRunning(pid))
+        throw new Missing(
+          `Another command (process ${pid}) is installing with rustup: try again when it has finished.`,
+        );
+      rmSync(join(home, other), { force: true });
+    }
+    return await work();
+  } finally {
+    rmSync(join(home, own), { force: true });
+  }
+}
+
+/** @param {number} pid */
+function isRunning(pid) {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return /** @type {NodeJS.ErrnoException} */ (error).code === 'EPERM';
+  }
+}
+
+/**
+ * Adds targets or components to the Rust that is in use, and resolves to the error if that fails.
+ * It throws `Missing` while another command installs, because nothing else should be tried then.
+ *
+ * @type {(kind: 'target' | 'component', names: string[], options?: { timeoutMs: number }) => Promise<unknown>}
+ */
+export const addToRust = (kind, names, options) =>
+  withRustupLock(() => run('rustup', [kind, 'add', ...names], options)).then(
+    () => undefined,
+    (error) => (error instanceof Missing ? Promise.reject(error) : error),
+  );
 
 /** Advice on adding something to the Rust that is in use. @type {(kind: 'target' | 'component', names: string) => string} */
 export function howToAdd(kind, names) {

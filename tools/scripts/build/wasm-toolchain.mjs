@@ -7,11 +7,11 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { aptInstall, canInstall } from './apt.mjs';
 import { target } from './paths.mjs';
-import { ask, run } from './run.mjs';
-import { howToAdd, isFromRustup } from './rustup.mjs';
+import { ask } from './run.mjs';
+import { addToRust, howToAdd, isFromRustup, TRIPLE } from './rustup.mjs';
 import { explanation, Missing, print, step } from './step.mjs';
 
-export const TRIPLE = 'wasm32-unknown-unknown';
+export { TRIPLE };
 
 const DEBIAN_PACKAGES = ['rustc-web', 'cargo-web', 'rust-web-src', 'rust-web-clippy', 'lld-22'];
 const DEBIAN_LINKER = 'wasm-ld-22';
@@ -90,9 +90,8 @@ export const wasmToolchain = () =>
       if (debianIsComplete()) return found(debian(), "ready, by Debian's compiler");
     }
     if (only !== 'debian' && isFromRustup()) {
-      await run('rustup', ['target', 'add', TRIPLE], { timeoutMs: 120_000 }).catch((error) =>
-        print(`${explanation(error)}\n`),
-      );
+      const error = await addToRust('target', [TRIPLE], { timeoutMs: 120_000 });
+      if (error) print(`${explanation(error)}\n`);
       if (rustupHasTarget()) return found(rustup(), 'installed by rustup');
     }
     if (only !== 'rustup' && canInstall()) {
