@@ -57,6 +57,26 @@ test('leadership is transferred from the menu of a follower', async () => {
   expect(problems).toEqual([]);
 });
 
+test('an open menu keeps its items through an election, and disables those that stop applying', async () => {
+  const leader = await open();
+  await element.evaluate((node: RaftPlayground) => node.pause());
+  await choose(leader, 'crash');
+  const id = (leader % 3) + 1;
+  await server(id).click();
+  const elect = menu().getByRole('menuitem', { name: 'Make leader' });
+  await elect.focus();
+  const items = () => menu().getByRole('menuitem').allInnerTexts();
+  const before = await items();
+  await element.evaluate((node: RaftPlayground, server) => {
+    node.cluster?.timeout(server);
+    node.play();
+  }, id);
+  await expect.poll(leaders).toEqual([id]);
+  await expect.poll(() => elect.getAttribute('aria-disabled')).toBe('true');
+  await expect.poll(items).toEqual(before);
+  await expect.poll(() => menu().locator(':focus').innerText()).toBe('Make leader');
+});
+
 test('a deposed leader answers a stale read', { tags: 'quick' }, async () => {
   const old = await open();
   // Answers leave the stage as time passes, so the test moves the clock itself.

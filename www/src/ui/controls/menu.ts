@@ -44,7 +44,7 @@ const PHONE_WIDTH = 480;
  */
 export class Menu {
   readonly #element = document.createElement('div');
-  #open: { options: MenuOptions; listeners: AbortController } | null = null;
+  #open: { content: MenuContent; options: MenuOptions; listeners: AbortController } | null = null;
   /** `null` if the menu has only one page. */
   #page: 'first' | 'second' | null = null;
 
@@ -65,7 +65,7 @@ export class Menu {
     this.close();
     const element = this.#element;
     const listeners = new AbortController();
-    this.#open = { options, listeners };
+    this.#open = { content, options, listeners };
     this.#page = content.secondPage ? 'first' : null;
     this.update(content);
     element.showPopover();
@@ -90,11 +90,15 @@ export class Menu {
     addEventListener('resize', () => this.#place(options), listening);
   }
 
-  /** Redraws the items of the open menu. */
+  /** Redraws the open menu. It keeps the items that it opened with, and disables those that `content` lacks. */
   update(content: MenuContent): void {
-    const { title, secondPage } = content;
+    if (!this.#open) return;
+    const { title, secondPage } = this.#open.content;
     const isSecond = this.#page === 'second';
-    const { groups } = (isSecond && secondPage) || content;
+    const offered = [...content.groups, ...(content.secondPage?.groups ?? [])].flat();
+    const latest = (one: MenuItem) =>
+      offered.find(({ name, label }) => name === one.name && label === one.label) ?? { ...one, disabled: true };
+    const groups = ((isSecond && secondPage) || this.#open.content).groups.map((group) => group.map(latest));
     const turn = secondPage
       ? html`<hr /><button type="button" role="menuitem" tabindex="-1" data-item="page" @click=${(event: MouseEvent) => this.#turn(content, event.detail === 0)}
           >${isSecond ? secondPage.back : secondPage.open}<span aria-hidden="true">${isSecond ? '‹' : '›'}</span></button>`

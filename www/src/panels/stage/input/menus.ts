@@ -40,8 +40,8 @@ export interface MenuContext {
 }
 
 /**
- * The menu of a server, a message or a link; `null` if that no longer exists. Items that do not apply are disabled and
- * not removed, so that the others keep their positions. Only the short first page of the site's Sandbox leaves them out.
+ * The menu of a server, a message or a link; `null` if that no longer exists. Items that do not apply are disabled.
+ * Only the short first page of the site's Sandbox leaves them out.
  */
 export function buildMenu(selection: Selection, context: MenuContext): MenuContent | null {
   const { run, t, dispatch, hasPanels, design } = context;
@@ -136,7 +136,7 @@ export function buildMenu(selection: Selection, context: MenuContext): MenuConte
         ...(role === ROLE.leader ? [act('heartbeat', { type: 'heartbeat', server }, down)] : named('timeout')),
       ],
       requests,
-      // These come and go during playback, so they are last.
+      // These often do not apply, so they are last.
       [
         ...named('remove', 'addLearner'),
         stagingItem('elect', 'elect', electHint),
