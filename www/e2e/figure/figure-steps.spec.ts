@@ -243,24 +243,42 @@ test.for(['playground', 'caption', 'toolbar'])('a page can raise the part %s abo
   await expect.poll(() => page.evaluate(() => document.elementFromPoint(20, 20)?.localName)).toBe('raft-playground');
 });
 
-test.for([380, 700, 1250])('at %i px, no layer of a figure or a Sandbox lies above a header', async (width) => {
-  const { page, figure } = await open('start="2" allow', STORY, { width, viewport: { width: 1366, height: 900 } });
-  // In the widest Sandbox, the scenario's controls need the first layer to lie above the stage.
-  await page.addStyleTag({ content: `h1 { position: fixed; inset: 0; z-index: ${width < 1200 ? 1 : 2}; margin: 0 }` });
-  const above = () =>
-    figure.evaluate(({ shadowRoot }) =>
-      [...(shadowRoot?.querySelectorAll('*') ?? [])].flatMap((node) => {
-        const { x, y, width, height } = node.getBoundingClientRect();
-        const topmost = document.elementFromPoint(x + width / 2, y + height / 2);
-        return topmost?.localName === 'raft-playground' ? node.getAttribute('class') : [];
-      }),
-    );
-  await expect.poll(above).toEqual([]);
-  await figure.evaluate((node) => {
-    node.outerHTML = '<raft-playground scenario="figure-8" controls="full"></raft-playground>';
-  });
-  await figure.locator('.tool-row').first().waitFor();
-  await expect.poll(above).toEqual([]);
+const LAYERED = [
+  ['scenario="figure-8" allow', '.log-cell'],
+  ['scenario="figure-8" controls="full"', '.scenario-tools summary'],
+  ['controls="full" tour', '.tour-card'],
+  ['challenge="lose-a-write"', '.play-bar button'],
+] as const;
+
+test.for(LAYERED.flatMap((one) => [380, 700, 1250].map((width) => [...one, width] as const)))(
+  'with %s, %s and all else pass under a header with z-index: 1 at %i px',
+  async ([attributes, last, width]) => {
+    const { page, figure } = await open('', STORY, { width, viewport: { width: 1366, height: 900 }, returning: false });
+    await figure.evaluate((node, added) => {
+      node.outerHTML = `<raft-playground ${added}></raft-playground>`;
+    }, attributes);
+    await figure.locator(last).first().waitFor({ state: 'attached' });
+    await page.addStyleTag({ content: 'h1 { position: fixed; inset: 0; z-index: 1; margin: 0 }' });
+    const above = () =>
+      figure.evaluate(({ shadowRoot }) =>
+        [...(shadowRoot?.querySelectorAll('*') ?? [])].flatMap((node) => {
+          const { x, y, width, height } = node.getBoundingClientRect();
+          const topmost = document.elementFromPoint(x + width / 2, y + height / 2);
+          return topmost?.localName === 'raft-playground' ? node.getAttribute('class') : [];
+        }),
+      );
+    await expect.poll(above).toEqual([]);
+  },
+);
+
+test.for([1, 2])('with %i captions, the timeline is one line', async (count) => {
+  const { figure } = await open('', writes(count));
+  const edges = () =>
+    figure.locator('.story-track rect').evaluateAll((all) => {
+      const boxes = all.map((bar) => bar.getBoundingClientRect()).filter(({ width }) => width > 0);
+      return new Set(boxes.map(({ top, bottom }) => `${top} ${bottom}`)).size;
+    });
+  await expect.poll(edges).toBe(1);
 });
 
 test('the whole figure passes under a header with z-index: 1', async () => {
