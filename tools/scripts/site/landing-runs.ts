@@ -74,7 +74,7 @@ function bareRing(scene: Scene): Block {
   const marks = ring.marks.flatMap((mark): Mark | [] => {
     if (mark.kind === 'text') return isServerName(mark) ? { ...mark, size: 16 } : [];
     const isBehindLabels = mark.fill === LIGHT.surface && !mark.stroke;
-    const isTimer = mark.strokeWidth === 3 && mark.strokeOpacity < 1;
+    const isTimer = /^M0 -[\d.]+a/.test(mark.d) && !mark.fill;
     if (isBehindLabels || isTimer) return [];
     if (mark.stroke === LIGHT.line) return { ...mark, stroke: LIGHT.muted, strokeOpacity: 0.35 };
     return mark.fill ? { ...mark, matrix: [ENLARGED, 0, 0, ENLARGED, mark.matrix[4], mark.matrix[5]] } : mark;

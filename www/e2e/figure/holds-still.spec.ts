@@ -43,12 +43,14 @@ const centres = (page: Page, selector: string) =>
 /** The labels that touch a wall, another label, a server or its timer. */
 const collisions = (page: Page) =>
   page.locator('svg.ring').evaluate((ring) => {
-    const labels = [...ring.querySelectorAll('.pill, .line-of-label, .bubble, .name-tag, .quorum-key')].map((node) => {
-      const { x, y, width, height } = node.getBoundingClientRect();
-      // The box of a text is higher than its letters.
-      const inset = node.localName === 'text' ? 2 : 0;
-      return { text: node.textContent?.trim(), box: new DOMRect(x, y + inset, width, height - 2 * inset) };
-    });
+    const labels = [...ring.querySelectorAll('.pill, .line-of-label, .bubble, .name-tag, .quorum-key, .timer-key')].map(
+      (node) => {
+        const { x, y, width, height } = node.getBoundingClientRect();
+        // The box of a text is higher than its letters.
+        const inset = node.localName === 'text' ? 2 : 0;
+        return { text: node.textContent?.trim(), box: new DOMRect(x, y + inset, width, height - 2 * inset) };
+      },
+    );
     const lines = [...ring.querySelectorAll<SVGGeometryElement>('.wall > path, .timer')].flatMap((line) =>
       Array.from({ length: line.getTotalLength() / 2 }, (_, i) => {
         const { x, y } = line.getPointAtLength(2 * i).matrixTransform(line.getScreenCTM() as DOMMatrix);
@@ -101,7 +103,7 @@ test.for(CASES)('$name at $width px: the poster has its servers and commands in 
   );
 });
 
-test('an overwritten command stays for one caption, and an answer until its server crashes', {
+test('an overwritten command stays for one caption, and an answer after its server crashes, without its line', {
   tags: 'quick',
 }, async () => {
   const page = await openPost(site, textOf(`${STORIES.split}; crash S3; >`), 336);
@@ -112,18 +114,25 @@ test('an overwritten command stays for one caption, and an answer until its serv
   await goTo(page, 6);
   await expect.poll(struck).toEqual([]);
   await expect.poll(answers).toBe(1);
+  const lines = await page.locator('.client-line').count();
   await goTo(page, 7);
-  await expect.poll(answers).toBe(0);
+  await expect.poll(() => page.locator('.client-line').count()).toBe(lines - 1);
+  await expect.poll(answers).toBe(1);
 });
 
 test.for([
-  ['', 0],
-  ['highlight timeouts', 2],
-  ['crash S1', 2],
-  ['show ring caption', 2],
-] as const)('with "%s", %i timers are drawn', async ([line, count]) => {
-  const page = await openPost(site, `servers 3\nelect S1\n${line}\n> The timers time out.`, 680);
-  await page.locator('[data-server="3"]').waitFor();
+  ['', 3, ['election timer', 'heartbeat timer']],
+  ['crash S1', 2, ['election timer']],
+] as const)('with "%s", %i timers are drawn, and the legend names their kinds', async ([line, count, kinds]) => {
+  const text = `servers 3\nelect S1\n${line}\n> The arcs are timers.`;
+  const poster = await openPost(site, text, 680, '');
+  await expect
+    .poll(() => poster.locator('.raft-poster text:visible', { hasText: 'timer' }).allTextContents())
+    .toEqual(kinds);
+  await expect
+    .poll(() => poster.locator('.raft-poster path[d*="a"][stroke-opacity]:visible').count())
+    .toBe(count + kinds.length);
+  const page = await openPost(site, text, 680);
   await expect.poll(() => page.locator('.timer:not([stroke-dasharray^="0.0"])').count()).toBe(count);
-  await expect.poll(() => page.locator('.ring').getByText('election timer').count()).toBe(Math.sign(count));
+  await expect.poll(() => page.locator('.timer-key text').allTextContents()).toEqual(kinds);
 });

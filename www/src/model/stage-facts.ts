@@ -85,6 +85,8 @@ export interface ClientFact {
   /** The server that got the request. */
   server: number | null;
   stale: boolean;
+  /** The server has crashed since it answered. A post then draws no line to it. */
+  serverCrashed?: boolean;
 }
 
 /** A message that did not arrive. */

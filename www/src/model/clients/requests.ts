@@ -1,7 +1,7 @@
 // What the clients of a run have asked last.
 
 import type { Run, RunState } from '../../engine/run.js';
-import type { EventView, OperationView, ViolationView } from '../index.js';
+import type { OperationView, ViolationView } from '../index.js';
 import type { ClientFact } from '../stage-facts.js';
 import { isStale } from './stale-reads.js';
 
@@ -27,26 +27,30 @@ export function latestRequests(
   for (const operation of operations.toReversed()) {
     if (clients.has(operation.client) || !shown.includes(operation.client)) continue;
     const stale = isStaleRead(operation, operations, violations);
-    clients.set(operation.client, { operation, server: operation.server ?? serverAsked(run, operation), stale });
+    const server = operation.server ?? serverAsked(run, operation);
+    const serverCrashed = hasCrashedSinceAnswer(run, operation, server);
+    clients.set(operation.client, { operation, server, stale, serverCrashed });
   }
   return [...clients.values()];
 }
 
-/**
- * Whether the server has crashed since its answer, or has reached the term of a leader that was elected after it. The evidence
- * of a fault never expires.
- */
-export function isExpired(run: Run, { operation: { returnedMs, outcome }, server, stale }: ClientFact): boolean {
+/** Whether the server has reached the term of a leader that was elected after its answer. The evidence of a fault never expires. */
+export function isExpired(run: Run, { operation: { returnedMs }, server, stale }: ClientFact): boolean {
   if (returnedMs === null || !server || stale) return false;
   const term = run.frame().servers[server - 1]?.term ?? 0;
   // A recording keeps the elections that were won, but not every change of term.
-  const isOver = ({ kind, data, timeMs, server: id }: EventView) =>
-    kind === 'becomeLeader'
-      ? timeMs > returnedMs && data.term <= term
-      : id === server && (timeMs > returnedMs || (timeMs === returnedMs && outcome !== 'unknown'));
   return (
-    run.lastEvents({ kinds: ['becomeLeader', 'crashed'], limit: WINDOW }).some(isOver) && run.violations().length === 0
+    run
+      .lastEvents({ kinds: ['becomeLeader'], limit: WINDOW })
+      .some((win) => win.kind === 'becomeLeader' && win.timeMs > returnedMs && win.data.term <= term) &&
+    run.violations().length === 0
   );
+}
+
+/** A request that ends because its server crashes is `unknown`, and has no answer. */
+function hasCrashedSinceAnswer(run: Run, { returnedMs, outcome }: OperationView, server: number | null): boolean {
+  if (returnedMs === null || !server || outcome === 'unknown') return false;
+  return run.lastEvents({ server, kinds: ['crashed'], limit: 1 }).some(({ timeMs }) => timeMs >= returnedMs);
 }
 
 /** Whether the history or the checker shows that a read returned an outdated value. */

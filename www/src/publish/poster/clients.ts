@@ -108,7 +108,7 @@ export function clientLabels(scene: Scene, geometry: Geometry, taken: Box[]): (R
       return {
         key: `client ${operation.client}`,
         importance: IMPORTANCE.client,
-        asked: server,
+        asked: fact.serverCrashed ? null : server,
         prefers: outsideRing(geometry),
         spots,
         draw: (at, index, { length }) => (index < length - 1 ? drawName(at) : drawBubble(at, length === 1)),

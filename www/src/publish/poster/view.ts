@@ -22,8 +22,6 @@ export interface Scene {
   takesTaps?: boolean;
   /** What a poster's ring leaves free, as its figure does. */
   room?: { servers: number[]; table: number };
-  /** The logs are shown beside the ring. */
-  hasLogs?: boolean;
   /** The height that the logs and their key can fill without making the poster or the picture larger. */
   logsHeight?: number | undefined;
   /** For the site's first page: the ring is laid out as on a stage of this height, and has no terms. */

@@ -88,13 +88,7 @@ export function paintersOf(
     return centred(column([logs, ...below], GAP), width);
   };
   const ring: Painter = (width) =>
-    column(
-      [
-        drawRing({ ...scene, hasLogs: hasLogs || viewsIn(show).includes('logs') }, width),
-        hasLogs || hasHistory ? EMPTY : drawRequests(scene, width, false),
-      ],
-      4,
-    );
+    column([drawRing(scene, width), hasLogs || hasHistory ? EMPTY : drawRequests(scene, width, false)], 4);
   return {
     ring: hasRing ? [ring] : [],
     side: hasLogs || isDrawn(side(WIDTH)) ? [side] : [],

@@ -1,6 +1,17 @@
 // The outline of a server in each role, as a path around the origin.
 
-import type { Appearance } from '../../../model/index.js';
+import { STATUS, TIMER } from '../../../engine/frame.js';
+import type { Appearance, FrameServer } from '../../../model/index.js';
+
+export type TimerKind = 'election' | 'heartbeat';
+
+/** The timer that is drawn around a server, and the fraction of it that is left. */
+export function timerOf(server: FrameServer): { kind: TimerKind; left: number } | null {
+  const { status, timerKind, timerTotalMs, timerRemainingMs } = server;
+  if (timerKind === TIMER.none || status !== STATUS.up || timerTotalMs <= 0) return null;
+  const kind = timerKind === TIMER.election ? 'election' : 'heartbeat';
+  return { kind, left: Math.min(1, timerRemainingMs / timerTotalMs) };
+}
 
 export function shapeOf(look: Appearance, r: number): string {
   switch (look) {

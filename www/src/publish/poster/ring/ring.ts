@@ -14,13 +14,13 @@ import {
   serverPosition,
 } from '../../../panels/stage/geometry/geometry.js';
 import { layOutPartition } from '../../../panels/stage/geometry/walls.js';
-import { finalServers, isQuiet, showsTimer } from '../../../panels/stage/in-post.js';
-import { ringKey } from '../../../panels/stage/input/keys.js';
+import { finalServers, isQuiet } from '../../../panels/stage/in-post.js';
+import { timerKey, timerKeyRows } from '../../../panels/stage/input/keys.js';
 import { layOutCaption } from '../../../panels/stage/labels/caption.js';
 import { fitInscriptions, hasLongName, type Inscriptions } from '../../../panels/stage/labels/names.js';
 import { type Box, IMPORTANCE, placeLabels } from '../../../panels/stage/labels/placement.js';
 import { MIN_FONT, outsideRing, termSpots } from '../../../panels/stage/labels/spots.js';
-import { circle, shapeOf, signOf } from '../../../panels/stage/marks/server-shapes.js';
+import { circle, shapeOf, signOf, type TimerKind, timerOf } from '../../../panels/stage/marks/server-shapes.js';
 import { describeServer } from '../../../ui/describe-server.js';
 import { box, type Mark, n, path } from '../../../ui/graphics/marks.js';
 import { measure } from '../../../ui/graphics/text.js';
@@ -76,25 +76,23 @@ function shifted(ring: Geometry, down: number): Geometry {
 const withMargin = (ring: Geometry): Geometry => ({ ...shifted(ring, MARGIN), height: ring.height + 2 * MARGIN });
 
 /** It runs clockwise from the top, for the fraction of the timeout that is left. */
-function timerArc(center: Point, radius: number, left: number, stroke: string): Mark {
+function timerArc(center: Point, radius: number, left: number, kind: TimerKind, stroke: string): Mark {
   const angle = 2 * Math.PI * Math.min(left, 0.999);
   const end = `${n(radius * Math.sin(angle))} ${n(radius * (1 - Math.cos(angle)))}`;
-  const look = { matrix: at(center), stroke, strokeWidth: 3, strokeOpacity: 0.5 };
+  const [strokeWidth, strokeOpacity] = kind === 'election' ? [3, 0.5] : [1.5, 0.35];
+  const look = { matrix: at(center), stroke, strokeWidth, strokeOpacity };
   return path(`M0 ${-radius}a${radius} ${radius} 0 ${Number(left > 0.5)} 1 ${end}`, look);
 }
 
 /** Names the timers in a free corner. Panels have no key, because their layouts are compared by their texts. */
-function timerKey({ run, t, highlight, hasLogs = false, isPanel }: Scene, geometry: Geometry, taken: Box[]): Mark[] {
-  const frame = run.frame();
-  const hasTimers = frame.servers.some(
-    (one) => geometry.places.has(one.id) && showsTimer(one, frame, highlight, hasLogs),
-  );
-  if (!hasTimers || isPanel) return [];
-  const draw = ({ x, y, width }: Box) => [
-    timerArc({ x: x - width / 2 + 8, y }, 5, 0.75, LIGHT.follower),
-    label(t.figure.timer, x - width / 2 + 19, y, { ...QUIET, anchor: 'start' }),
-  ];
-  return placed([{ ...ringKey(null, true, { geometry, t, measure }), draw }], geometry, taken).marks;
+function drawTimerKey({ run, t, isPanel }: Scene, geometry: Geometry, taken: Box[]): Mark[] {
+  const draw = (spot: Box) =>
+    timerKeyRows(spot, t).flatMap(({ x, y, kind, text }) => [
+      timerArc({ x, y }, 5, 0.75, kind, kind === 'election' ? LIGHT.follower : LIGHT.leader),
+      label(text, x + 11, y, { ...QUIET, anchor: 'start' }),
+    ]);
+  const labels = isPanel ? [] : timerKey(run.frame(), { geometry, t, measure }).map((key) => ({ ...key, draw }));
+  return placed(labels, geometry, taken).marks;
 }
 
 /** Also counts the labels that found no good spot: those that became notes below the ring, and clients that cover its links. */
@@ -152,7 +150,7 @@ function drawOn(
       ];
   const top = Math.floor(Math.min(...edges));
   const size = { width: Math.ceil(geometry.width), height: Math.ceil(Math.max(...edges)) - top };
-  const key = timerKey(
+  const key = drawTimerKey(
     scene,
     { ...shifted(geometry, -top), ...size },
     [...boxes, ...traffic.bodies].map((one) => ({ ...one, y: one.y - top })),
@@ -215,7 +213,7 @@ function placed(labels: RingLabel[], geometry: Geometry, taken: Box[]) {
 }
 
 function serverPart(
-  { run, t, highlight, takesTaps, stageHeight, hasLogs = false }: Scene,
+  { run, t, highlight, takesTaps, stageHeight }: Scene,
   geometry: Geometry,
   server: FrameServer,
   status: MemberStatus,
@@ -235,8 +233,9 @@ function serverPart(
   const marks: Mark[] = takesTaps ? [tapTarget(server.id, center, radius)] : [];
   if (hasServer(highlight, server.id))
     marks.push(path(circle(radius + 6), { matrix, fill: LIGHT.accent, fillOpacity: 0.15, stroke: LIGHT.accent }));
-  if (showsTimer(server, run.frame(), highlight, hasLogs))
-    marks.push(timerArc(center, radius + geometry.timer, server.timerRemainingMs / server.timerTotalMs, colour));
+  const timer = timerOf(server);
+  const reach = radius + geometry.timer + Number(look === 'leader');
+  if (timer) marks.push(timerArc(center, reach, timer.left, timer.kind, colour));
   const hollow = {
     fill: look === 'crashed' ? LIGHT.sunken : LIGHT.surface,
     stroke: colour,
