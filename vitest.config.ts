@@ -19,7 +19,7 @@ const endToEnd = (name: string, browser: 'chromium' | 'firefox') => ({
     include: ['e2e/**/*.spec.ts'],
     // For the posters that tests bake.
     css: { include: [/\.css\?raw$/] },
-    // One server and one Chromium for all files. Firefox is started for each file.
+    // One server and one browser for all files of a worker.
     environment: './e2e/support/environment.ts',
     environmentOptions: { browser },
     isolate: false,
@@ -37,11 +37,8 @@ export default defineConfig({
     teardownTimeout: WAIT_MS,
     tags: [
       { name: 'quick', description: 'Runs in CI: one path through each feature.' },
-      {
-        name: 'full',
-        description:
-          'A unit test that runs on the optimised engine: it is slow, is outside a sample, or needs the release build.',
-      },
+      { name: 'full', description: 'A unit test that is slow, or is outside a sample.' },
+      { name: 'release', description: 'Beside `full`: needs the release build, so only `npm run test:full` runs it.' },
       {
         name: 'nightly',
         description: 'For `npm run test:nightly` only. Its file must be in a group of nightly.mjs.',

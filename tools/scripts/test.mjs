@@ -1,9 +1,9 @@
 // Sets up what is missing, and runs checks. nightly.mjs has the slowest ones.
 //
 // Without arguments (`npm test`), it runs the list in checks/basic-tests.mjs. `--ci` runs the rest of the quick tier, and the
-// slow unit tests. `--full` runs the full tier, which is the gate of a release.
+// slow unit tests at their size for CI, all on the quick build. `--full` runs the full tier, which is the gate of a release.
 // `node tools/scripts/test.mjs rust web` runs these groups, whole: lint, rust, web, e2e, package, firefox.
-// The group slow-unit is what the full tier adds to the unit tests, on the optimised engine.
+// The group slow-unit is the slow unit tests at their full size, on the optimised engine.
 // Browser tests start after the last compiler has ended, so that they never compete for the processor.
 // The last line counts the tests, each other check as one: "412 passed, 0 failed". Only advice on a failure follows it.
 
@@ -47,6 +47,7 @@ async function lint(toolchain) {
   if (supportedGo()) await tally.check('gofmt', goFormat);
   await tally.check('clippy', () => rust.clippyHost(full));
   await tally.check('clippy for xtask', rust.clippyXtask);
+  await tally.check('the engine with the features that ship', () => rust.checkShippedFeatures(toolchain));
   // `npm run lint` checks every crate.
   if (full || asked.includes('lint')) await tally.check('clippy for wasm', () => rust.clippyWasm(toolchain));
   if (full) await tally.check('clippy for the peer of the checker', rust.lintBenchmarkPeer);
@@ -119,16 +120,13 @@ async function groupChecks(toolchain) {
       if (wanted('web', 'slow-unit') || needsBrowser) await buildWasm(toolchain, { quick: !full });
       if (needsBrowser) await buildSite().then(buildPackage);
       if (wanted('web')) await scripts();
-      else if (wanted('slow-unit')) await tally.check('slow unit tests', web.slowUnitTests);
+      if (wanted('web') ? isRest : wanted('slow-unit'))
+        await tally.check('slow unit tests', () => web.slowUnitTests(full));
       // Last, since clippy would wait for the lock that the build of the Rust tests holds.
       if (wanted('lint')) await lint(toolchain);
     },
   );
   if (needsBrowser) await browsers();
-  if (isRest && wanted('web')) {
-    await buildWasm(toolchain);
-    await tally.check('slow unit tests', web.slowUnitTests);
-  }
   if (wanted('lint', 'web', 'slow-unit', 'package') && !supportedGo())
     console.log(`- gofmt, go vet and the tests of go-test: skipped, they need ${SUPPORTED} on the path`);
 }

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { at, target } from '../build/paths.mjs';
 import { ask, run } from '../build/run.mjs';
 import { step } from '../build/step.mjs';
-import { wasmCargo, XTASK } from '../build/wasm.mjs';
+import { MODULES, wasmCargo, XTASK } from '../build/wasm.mjs';
 import { lint } from './rust-lints.mjs';
 
 /** The commit whose public API later versions keep. */
@@ -56,6 +56,19 @@ export function clippyWasm(toolchain) {
     ...args,
   ];
   return lint((flags) => run(program, [...command, '--', ...flags], { env }), toolchain.version);
+}
+
+/**
+ * Compiles, without generating code, each wasm module to which the quick build gives other features than the release build.
+ *
+ * @param {import('../build/wasm-toolchain.mjs').WasmToolchain} toolchain
+ */
+export async function checkShippedFeatures(toolchain) {
+  const { args, env } = wasmCargo(toolchain, { quick: true });
+  for (const { crate, features } of MODULES.filter(({ quickFeatures }) => quickFeatures)) {
+    const chosen = ['-p', crate, '--no-default-features', '--features', features];
+    await run(toolchain.cargo, ['check', '--profile', 'quick', ...chosen, ...args], { env });
+  }
 }
 
 export const xtaskTests = () => run('cargo', ['test', ...XTASK]);

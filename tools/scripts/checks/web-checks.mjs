@@ -6,7 +6,8 @@ import { runTool } from '../build/run.mjs';
 import { ensureBrowser, findBrowser } from './browsers.mjs';
 
 export const QUICK_UNIT_TESTS = 'not full and not nightly';
-export const SLOW_UNIT_TESTS = 'full and not nightly';
+/** Without the tag `release`, seeded tests have their size for CI: see www/testing/sized.ts. */
+export const SLOW_UNIT_TESTS_IN_CI = 'full and not release and not nightly';
 
 /** What a compiler or linter prints does not count as tests. */
 const silent = () => undefined;
@@ -54,8 +55,8 @@ export const filesWithSlowTests = (output) =>
 /** @param {boolean} full */
 export const unitTests = (full) => vitest('unit', full ? 'not nightly' : QUICK_UNIT_TESTS);
 
-/** The unit tests of the full tier, without the quick ones. */
-export const slowUnitTests = () => vitest('unit', SLOW_UNIT_TESTS);
+/** @param {boolean} full */
+export const slowUnitTests = (full) => vitest('unit', full ? 'full and not nightly' : SLOW_UNIT_TESTS_IN_CI);
 
 /** One path through each feature, in the whole Chromium: the tests with the tag `quick`. */
 export const inChromium = () => vitest('e2e', 'quick');

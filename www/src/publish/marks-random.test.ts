@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { expect, test } from 'vitest';
 import { isMajority, keyOf, names, RunTruth } from '../../testing/run-truth.js';
+import { sized } from '../../testing/sized.js';
 import { Random } from '../course/exercises/random.js';
 import { type Action, Cluster, type FrameServer, RaftError, type RuleName, type ServerView } from '../engine.js';
 import { en as t } from '../i18n/en/index.js';
@@ -280,9 +281,15 @@ test('a sample of runs', async () => {
   expect([...seen]).toEqual(expect.arrayContaining(['quorum', 'became leader', 'old leader', 'superseded']));
 });
 
-test.for(Array.from({ length: 15 }, (_, i) => 1 + 20 * i))('20 runs from seed %i', { tags: 'full' }, async (first) => {
-  await expect(checkRuns(first, 20)).resolves.toEqual(expect.arrayContaining(first === 1 ? RARE : USUAL));
-});
+const BATCHES = sized({ ci: 2, full: 15 });
+
+test.for(Array.from({ length: BATCHES }, (_, i) => 1 + 20 * i))(
+  '20 runs from seed %i',
+  { tags: 'full' },
+  async (first) => {
+    await expect(checkRuns(first, 20)).resolves.toEqual(expect.arrayContaining(first === 1 ? RARE : USUAL));
+  },
+);
 
 test.for([
   'noOp',

@@ -341,7 +341,7 @@ test('a scenario that checks histories gets an engine with checkers; the small o
   expect(large.runUntil(condition)).toMatchObject({ held: true });
 });
 
-test('the engine that ships has no consistency checkers, and says so', { tags: 'full' }, async () => {
+test('the engine that ships has no consistency checkers, and says so', { tags: ['full', 'release'] }, async () => {
   using small = await Cluster.create({ servers: 3, seed: 1 });
   const condition = { type: 'history', level: 'linearizable' } as const;
   expect(await error(async () => small.runUntil(condition))).toMatchObject({ code: 'needsJudges' });

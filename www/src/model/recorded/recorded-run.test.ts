@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { anyModule, sourceOf } from '../../../../tools/scripts/build/paths.mjs';
+import { sized } from '../../../testing/sized.js';
 import { Cluster, RaftError } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
@@ -177,7 +178,9 @@ describe('seeded damage', () => {
   test('gives a typed error, or a run that the views can show', () => damage('stale-read', 1, 60));
 
   for (const name of ['stale-read', 'figure-8', 'install-snapshot', 'joint-consensus', 'read-index'])
-    test(`the same for ${name}, with more trials`, { tags: 'full' }, () => damage(name, 2, 200));
+    test(`the same for ${name}, with more trials`, { tags: 'full' }, () =>
+      damage(name, 2, sized({ ci: 60, full: 200 })),
+    );
 });
 
 /** The paths of all values, grouped by their field and its kind of parent, so that rare fields are picked as often as common ones. */

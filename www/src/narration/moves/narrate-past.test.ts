@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { randomSandboxAction } from '../../../testing/random-actions.js';
 import { testSample } from '../../../testing/sample.js';
+import { seedsUpTo, sized } from '../../../testing/sized.js';
 import { Random } from '../../course/exercises/random.js';
 import { type Action, type Cluster, RaftError } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
@@ -234,7 +235,7 @@ test('in Figure 8 without its rule, only a write whose client was told is called
   expect(chinese).toContain('提交了不同的条目');
 });
 
-testSample(Array.from({ length: 20 }, (_, i) => i + 1))(
+testSample(seedsUpTo(sized({ ci: 6, full: 20 })))(
   'random moves with seed %i get one to three sentences',
   async (seed) => {
     using run = await sandbox(seed);

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { randomSandboxAction } from '../../../testing/random-actions.js';
 import { testSample } from '../../../testing/sample.js';
 import { sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
+import { sized } from '../../../testing/sized.js';
 import { checkStagingFacts } from '../../../testing/staging-facts.js';
 import { Random } from '../../course/exercises/random.js';
 import { type Action, Cluster, RaftError } from '../../engine.js';
@@ -19,7 +20,8 @@ const CRASH: Action = { type: 'crash', server: 2 };
 const slowDisk = (server: number): Action => ({ type: 'setDiskLatency', server, ms: 5_000 });
 const note = (text: string): Action => ({ type: 'note', text: `raft-move:${text}` });
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
-const CLUSTERS = (['paper', 'production'] as const).flatMap((preset) => seeds(10).map((seed) => ({ preset, seed })));
+const SEEDS = seeds(sized({ ci: 4, full: 10 }));
+const CLUSTERS = (['paper', 'production'] as const).flatMap((preset) => SEEDS.map((seed) => ({ preset, seed })));
 
 function tell(run: Cluster, recorded: RecordedMove): { en: string; zh: string } {
   checkStagingFacts(run, recorded);

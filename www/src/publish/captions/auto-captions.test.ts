@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { addressOf, choicesFor, figureOf, withCaptions } from '../../../app/embed-builder/choices.js';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { testSample } from '../../../testing/sample.js';
+import { seedsUpTo, sized } from '../../../testing/sized.js';
 import { Random } from '../../course/exercises/random.js';
 import { MAX_HASH } from '../../engine/formats/link.js';
 import { type Action, type Cluster, STATUS } from '../../engine.js';
@@ -76,7 +77,7 @@ async function randomRun(seed: number): Promise<Cluster> {
 /** These runs have an action between simultaneous events, which a script cannot repeat. */
 const DIVERGING_SEEDS = [160];
 
-testSample(Array.from({ length: 200 }, (_, i) => i + 1))(
+testSample(sized({ ci: [...seedsUpTo(40), ...DIVERGING_SEEDS], full: seedsUpTo(200) }))(
   'the figure of random run %i has its events, or a warning',
   async (seed) => {
     const run = await randomRun(seed);

@@ -3,12 +3,13 @@
 import { expect } from 'vitest';
 import { randomSandboxAction } from '../../../testing/random-actions.js';
 import { testSample } from '../../../testing/sample.js';
+import { seedsUpTo, sized } from '../../../testing/sized.js';
 import { captionsOf, stage } from '../../../testing/staged-posts.js';
 import { Random } from '../../course/exercises/random.js';
 import { type Action, type Cluster, RaftError, STATUS } from '../../engine.js';
 import { leaderOf } from '../../model/index.js';
 
-const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);
+const SEEDS = seedsUpTo(sized({ ci: 20, full: 60 }));
 const SERVERS = '((?:S\\d(?:, | and )?)+|(?:[Aa]ll )?[Ff]ive servers)';
 const WRITES = '(?:The writes? ((?:x = \\d+(?:, | and )?)+)|(\\w+) writes, from x = (\\d+) to x = (\\d+),)';
 const COUNTS = ['Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { testSample } from '../../../../testing/sample.js';
+import { seedsUpTo, sized } from '../../../../testing/sized.js';
 import { Random } from '../../../course/exercises/random.js';
 import type { Run } from '../../../engine/run.js';
 import { Cluster } from '../../../engine.js';
@@ -72,7 +73,7 @@ function drawn(run: Run) {
 
 const namesOf = (text: string) => text.match(/\d+/g)?.map(Number) ?? [];
 
-testSample(Array.from({ length: 15 }, (_, i) => i + 1))(
+testSample(seedsUpTo(sized({ ci: 4, full: 15 })))(
   'with random changes of membership and seed %i, every label, word and count agrees with the engine',
   async (seed) => {
     using cluster = await randomRun(seed);

@@ -1,0 +1,11 @@
+import { TestRunner } from 'vitest';
+
+/**
+ * The size of a seeded test, such as its trials or its seeds. A run that includes the tests with the tag `release`, as
+ * `npm run test:full` does, gets `full`. `ci` must have each seed that has found a fault or catches a planted one.
+ */
+export const sized = <Size>({ ci, full }: { ci: Size; full: Size }): Size =>
+  TestRunner.matchesTags(['full', 'release']) ? full : ci;
+
+/** The seeds from 1 to `last`. */
+export const seedsUpTo = (last: number): number[] => Array.from({ length: last }, (_, i) => i + 1);
