@@ -1,7 +1,8 @@
-// Counts what passed and failed, and prints one line for each check.
+// Counts what passed and failed, and prints one line for each check. A test runner's slowest files follow that line.
 
 import { CommandFailed } from '../build/run.mjs';
-import { explanation, step } from '../build/step.mjs';
+import { explanation, print, step } from '../build/step.mjs';
+import { slowestFiles } from './slowest-files.mjs';
 
 /** What test runners print about their tests: [pattern of the passed count, pattern of the failed count]. */
 const SUMMARIES = [
@@ -35,19 +36,24 @@ export class Tally {
    * @returns {Promise<boolean>} Whether it passed.
    */
   async check(name, work) {
+    let output = '';
     try {
       await step(name, async (note) => {
-        const { passed } = countTests((await work()) ?? '');
+        output = (await work()) ?? '';
+        const { passed } = countTests(output);
         if (passed > 0) note(`${passed} passed`);
         this.passed += Math.max(passed, 1);
       });
       return true;
     } catch (error) {
       console.log(explanation(error));
-      const { passed, failed } = countTests(error instanceof CommandFailed ? error.output : '');
+      output = error instanceof CommandFailed ? error.output : '';
+      const { passed, failed } = countTests(output);
       this.passed += passed;
       this.failed += Math.max(failed, 1);
       return false;
+    } finally {
+      for (const line of slowestFiles(output)) print(`${line}\n`);
     }
   }
 }
