@@ -16,6 +16,7 @@ export const RELEASES = [
   '1a5f9a50',
   'd17e570c',
   '9632b105',
+  '1a76faa2',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 

@@ -249,6 +249,10 @@ test.for([
   ['9632b105', 'edited'],
   ['9632b105', 'replaced'],
   ['9632b105', 'named'],
+  ['1a76faa2', 'made'],
+  ['1a76faa2', 'edited'],
+  ['1a76faa2', 'replaced'],
+  ['1a76faa2', 'named'],
 ] as const)('a run that %s put in a post has its captions at their steps: as %s', async ([release, state]) => {
   const { address, moments } = JSON.parse(fixture(release, 'embed-page.json'))[state];
   const { page, problems } = await site.visit(address);

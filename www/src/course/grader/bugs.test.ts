@@ -61,7 +61,7 @@ test.each([
 const failuresOf = (release: Release) =>
   Object.entries<{ trial: Trial; code: string; hash: string }>(JSON.parse(fixture(release, 'failures.json')));
 
-test.for(['d11af528', 'd829e1a7', 'a66137fe', '53a2d8c0', '1a5f9a50', 'd17e570c', '9632b105'] as const)(
+test.for(['d11af528', 'd829e1a7', 'a66137fe', '53a2d8c0', '1a5f9a50', 'd17e570c', '9632b105', '1a76faa2'] as const)(
   'a failure or note of %s keeps its hash',
   { tags: 'full' },
   (release) => {
