@@ -10,7 +10,7 @@ import { nameOf } from '../file-names.js';
 import { Counter, countAt } from './counter.js';
 import type { Encoder, FilmFormat } from './encoder.js';
 import { OffscreenFigure } from './offscreen-figure.js';
-import { durationOf, gifFrameMs, placesOf, VIDEO_FRAME_MS } from './timing.js';
+import { durationOf, gifFrameMs, openingOf, placesOf, VIDEO_FRAME_MS } from './timing.js';
 
 export interface FilmOptions {
   format: FilmFormat;
@@ -62,7 +62,10 @@ export async function exportFilm(figure: Figure, options: FilmOptions): Promise<
       signal.throwIfAborted();
     }
 
-    const places = placesOf(story, speed, frameMs, offscreen.endIn(story));
+    const places = [
+      ...(format === 'gif' ? openingOf(story) : []),
+      ...placesOf(story, speed, frameMs, offscreen.endIn(story)),
+    ];
     let durationMs = 0;
     let shown: string[] = [];
     for (const [i, place] of places.entries()) {

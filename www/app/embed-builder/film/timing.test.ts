@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { durationOf, gifFrameMs, placesOf } from './timing.js';
+import { durationOf, gifFrameMs, openingOf, placesOf } from './timing.js';
 
-const story = (end: number, ...stops: number[]) =>
-  ({ knots: [{ at: 0 }, { at: end }], stops: stops.map((at) => ({ at })) }) as never;
+const knot = (at: number) => ({ at, step: at, timeMs: at });
+const story = (end: number, ...stops: number[]) => ({ knots: [0, end].map(knot), stops: stops.map(knot) }) as never;
 
 test('the start, each stop and the end are one frame each, which is held', () => {
   const places = placesOf(story(10, 0, 4, 4, 4.1), 0.04, 50);
@@ -12,6 +12,16 @@ test('the start, each stop and the end are one frame each, which is held', () =>
 
 test('a story without length is one frame', () => {
   expect(placesOf(story(0, 0), 0.04, 50)).toEqual([{ at: 0, minMs: 2_000 }]);
+});
+
+test('a GIF begins with the caption at which the figure opens, unless the film does', () => {
+  const stories = [
+    story(10, 4, 8),
+    { ...(story(10, 4, 8) as object), rest: knot(8) } as never,
+    story(10, 0, 4),
+    story(10),
+  ];
+  expect(stories.map((one) => openingOf(one).map(({ at }) => at))).toEqual([[4], [8], [], []]);
 });
 
 test('a long GIF has fewer frames a second, down to ten', () => {

@@ -1,6 +1,6 @@
 // Which places of a story become frames, and how long each is shown.
 
-import { endOf, type Story } from '../../../src/model/figure/story.js';
+import { endOf, placeOf, type Story } from '../../../src/model/figure/story.js';
 import { readingMs } from '../../../src/state/story/story-player.js';
 
 export const VIDEO_FRAME_MS = 40;
@@ -33,9 +33,16 @@ export function placesOf(story: Story, speed: number, frameMs: number, end = end
   return places;
 }
 
+/** Many sites show only a GIF's first frame. So it begins with a still of the caption at which the figure opens. */
+export function openingOf(story: Story): Place[] {
+  const opening = story.rest ?? story.stops[0];
+  const at = opening ? placeOf(story, opening) : 0;
+  return at > 0 ? [{ at, minMs: STOP_MS }] : [];
+}
+
 /** The shortest frame interval that keeps a GIF within the frame limit, or else the longest that still looks like motion. */
 export function gifFrameMs(story: Story, speed: number): number {
-  const fits = (frameMs: number) => placesOf(story, speed, frameMs).length <= GIF_MAX_FRAMES;
+  const fits = (frameMs: number) => openingOf(story).length + placesOf(story, speed, frameMs).length <= GIF_MAX_FRAMES;
   return GIF_FRAME_MS.find(fits) ?? Math.max(...GIF_FRAME_MS);
 }
 
