@@ -131,11 +131,17 @@ function drawnRange(present: number, isPrinting: boolean): Range {
   return [Math.max(0, page - 1) * PAGE, (page + 2) * PAGE];
 }
 
-/** Scrolls the present row into view, and leaves the page where it is. */
+/** Scrolls the present row into view, with a whole row below the header. The page stays where it is. */
 function follow(scroller: HTMLElement): void {
   const row = scroller.querySelector<HTMLElement>('[aria-current]');
   const header = scroller.querySelector<HTMLElement>('.sequence-header')?.offsetHeight ?? 0;
   const latest = row ? row.offsetTop - header : 0;
   const earliest = row ? row.offsetTop + row.offsetHeight - (1 - LOOK_AHEAD) * scroller.clientHeight : 0;
-  scroller.scrollTop = Math.min(latest, earliest);
+  const rows = [...scroller.querySelectorAll('li')];
+  const end = (rows.at(-1)?.offsetTop ?? 0) + (rows.at(-1)?.offsetHeight ?? 0) - scroller.clientHeight;
+  const tops = rows.map(({ offsetTop }) => offsetTop - header);
+  const top = tops.find((one) => one >= Math.min(latest, earliest, end)) ?? latest;
+  // The last rows need room below them to scroll that far.
+  scroller.querySelector('ol')?.style.setProperty('padding-block-end', `${end > 0 ? Math.max(0, top - end) : 0}px`);
+  scroller.scrollTop = top;
 }
