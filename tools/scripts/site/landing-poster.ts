@@ -24,7 +24,7 @@ export async function landingPoster(language: Language): Promise<string> {
   const figure = figureOf(asElement({ ...FIGURE, show: 'ring caption' })) as FigureOptions;
   const { scenes, captions } = stillOf(runs, figure, '', language);
   const rings = Object.entries(STAGES).map(([name, { width, height }]) => {
-    const ring = drawRing({ ...(scenes[0] as Scene), takesTaps: true, stageHeight: height }, width);
+    const ring = drawRing({ ...(scenes[0] as Scene), takesTaps: true, isUntaught: true }, width, height);
     return span(name, withTokens(withTapTargets(svgOf(ring), ring.marks)));
   });
   const hint = span('hint', escaped(moveLabels({ tag: language }).tapServer));

@@ -70,13 +70,12 @@ function aroundServers(block: Block, margin: number): Block {
 }
 
 function bareRing(scene: Scene): Block {
-  const ring = aroundServers(drawRing({ ...scene, stageHeight: 250 }, 296), 26);
+  const ring = aroundServers(drawRing({ ...scene, isUntaught: true }, 296, 250), 26);
   const marks = ring.marks.flatMap((mark): Mark | [] => {
     if (mark.kind === 'text') return isServerName(mark) ? { ...mark, size: 16 } : [];
     const isBehindLabels = mark.fill === LIGHT.surface && !mark.stroke;
     const isTimer = /^M0 -[\d.]+a/.test(mark.d) && !mark.fill;
     if (isBehindLabels || isTimer) return [];
-    if (mark.stroke === LIGHT.line) return { ...mark, stroke: LIGHT.muted, strokeOpacity: 0.35 };
     return mark.fill ? { ...mark, matrix: [ENLARGED, 0, 0, ENLARGED, mark.matrix[4], mark.matrix[5]] } : mark;
   });
   return padded(cropped({ ...ring, marks }), 8, 0);

@@ -1,4 +1,4 @@
-// Between its captions, and when its script takes over from its poster, a figure holds still.
+// Between its captions, a figure holds still. two-painters.spec.ts compares it with its poster.
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
@@ -89,18 +89,6 @@ test.for(CASES)('$name at $width px: nothing moves, and no label touches anythin
       )
       .toBe(servers);
   }
-});
-
-test.for(CASES)('$name at $width px: the poster has its servers and commands in place', async ({ story, width }) => {
-  const text = `rest 2\n${textOf(story)}`;
-  const drawn = await centres(await openPost(site, text, width, ''), '.raft-poster text');
-  const page = await openPost(site, text, width);
-  await goTo(page, 2);
-  const shown = await centres(page, ':is(.ring .name, .entry-text)');
-  expect(shown.length).toBeGreaterThan(5);
-  expect(shown.filter((a) => !drawn.some((b) => a.text === b.text && Math.hypot(a.x - b.x, a.y - b.y) <= 5))).toEqual(
-    [],
-  );
 });
 
 test('an overwritten command stays for one caption, and an answer after its server crashes, without its line', {

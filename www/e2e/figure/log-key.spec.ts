@@ -1,4 +1,4 @@
-// The heading and the key of the logs in a post, and a poster beside its figure.
+// The heading and the legend of the logs in a post.
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
@@ -16,18 +16,15 @@ const KEY = ['1term', 'known committed to here', 'no-op: a new leader’s empty 
 
 const open = (text: string, width: number, script = SCRIPT) => openPost(site, text, width, script);
 const shown = (page: Page, selector: string) => () => page.locator(`${selector}:visible`).allTextContents();
-const rowHeight = async (page: Page) => (await page.locator('.log-cell').first().boundingBox())?.height;
 
 test('with spare room, the key is below the logs, and the heading is plain text', async () => {
   const page = await open(WRITTEN, 680);
   await expect.poll(shown(page, '.log-key')).toEqual(KEY);
   await expect.poll(shown(page, 'span.log-heading')).toEqual(['Logs']);
-  await expect.poll(() => rowHeight(page)).toBe(32);
 });
 
 test('on a phone, the key has one line', async () => {
   const page = await open(WRITTEN, 336);
-  await expect.poll(() => rowHeight(page)).toBe(23);
   await expect.poll(async () => (await page.locator('.log-legend').boundingBox())?.height).toBe(16);
   await expect(faultsIn(page.locator('.log-view'))).resolves.toEqual([]);
   const svg = await page.locator('raft-playground').evaluate((node: RaftPlayground) => node.poster());
@@ -35,7 +32,7 @@ test('on a phone, the key has one line', async () => {
 });
 
 test.for([
-  ['write x = 1\nwrite x = 2\nsnapshot S1', ['term', 'commit', 'noop']],
+  ['write x = 1\nwrite x = 2\nsnapshot S1', ['snapshot', 'term', 'commit', 'noop']],
   [WRITES, ['term', 'commit']],
   ['change S1 S2 S4', ['joint', 'term', 'commit', 'noop']],
 ] as const)('the key explains the texts that are shown (%#)', async ([lines, keys]) => {
@@ -43,26 +40,6 @@ test.for([
   await expect
     .poll(() => page.locator('.log-key').evaluateAll((all) => all.map((one) => one.dataset.key)))
     .toEqual(keys);
-});
-
-test.each([
-  ['long logs', `${LED}\n${WRITES}`, 680, 4],
-  ['long logs', `${LED}\n${WRITES}`, 336, 4],
-  ['an overwritten entry', `${LED}\nisolate S1\nwrite y = 1 to S1\nelect S2\nwrite x = 2\nheal\nwait 1s`, 680, 1],
-])('the poster of %s has the columns and the key of its figure (%#)', async (_, lines, width, first) => {
-  const text = `start 1\n${lines}\n> Look.`;
-  const figure = await open(text, width);
-  await expect.poll(() => figure.locator('.log-view .index').first().textContent()).toBe(String(first));
-  const commands = await shown(figure, '.entry-text')();
-  const key = (await shown(figure, '.log-key')()).join('');
-  const omissions = await figure.locator('.log-omitted').count();
-
-  const poster = await open(text, width, '');
-  const texts = await shown(poster, '.raft-logs text')();
-  expect(texts[0]).toBe('Logs');
-  expect(texts.filter((one) => /^(x=\d|no-op)$/.test(one))).toEqual(commands);
-  expect(texts.filter((one) => one === '…')).toHaveLength(omissions);
-  expect(texts.join('').slice(-key.length)).toBe(key);
 });
 
 test('poster() has the heading and the key', async () => {

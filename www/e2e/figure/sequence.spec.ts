@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { recordFigure, toDataUrl } from '../../src/publish/record-figure.js';
+import { openPost } from '../support/baked-post.js';
 import { useSite } from '../support/harness.js';
 
 type Figure = HTMLElementTagNameMap['raft-playground'];
@@ -59,4 +60,28 @@ test("the package's recording of a scenario shows the fields that it has", async
     .poll(async () => (await rows()).join())
     .toMatch(/RequestVote\(term=1, candidateId=.*AppendEntries\(term=1, prevLogIndex=0, len/);
   await expect.poll(hasWasm).toBe(false);
+});
+
+test.for([680, 336])('at %i px, the figure and its poster open on a whole row', async (width) => {
+  const text = `show ${show}\n${source}`;
+  const page = await openPost(site, text, width);
+  await page.locator('.sequence-view [aria-current]').waitFor();
+  const hiddenPx = () =>
+    page.locator('.sequence-view').evaluate((view) => {
+      const { bottom } = (view.firstElementChild as Element).getBoundingClientRect();
+      const rows = [...view.querySelectorAll('li')].map((row) => row.getBoundingClientRect());
+      return [view.scrollTop > 0, Math.round(bottom - Number(rows.find((row) => row.bottom > bottom + 1)?.top))];
+    });
+  await expect.poll(hiddenPx).toEqual([true, 0]);
+
+  const poster = await openPost(site, text, width, '');
+  const clipped = () =>
+    poster.locator('.raft-sequence > span:visible').evaluate((view) => {
+      const { bottom } = (view.firstElementChild as Element).getBoundingClientRect();
+      return [...view.querySelectorAll('text')].flatMap((node) => {
+        const box = node.getBoundingClientRect();
+        return box.top < bottom - 1 && box.bottom > bottom + 1 ? node.textContent : [];
+      });
+    });
+  await expect.poll(clipped).toEqual([]);
 });

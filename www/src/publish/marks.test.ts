@@ -10,7 +10,7 @@ import { drawnServers, readMembership } from '../model/cluster/membership.js';
 import { serverNotes } from '../panels/inspector/notes.js';
 import { compile, record } from './markdown/recorder.js';
 import { stillAt } from './picture/picture.js';
-import { figureColumns } from './poster/logs/log-tail.js';
+import { figureLogs } from './poster/logs/logs.js';
 import type { Scene } from './poster/view.js';
 
 const ALONE = 'servers 3; elect S1; isolate S1';
@@ -18,7 +18,7 @@ const REPLACED = `${ALONE}; write x = 1; elect S2; write x = 2`;
 
 const sceneOf = async (text: string) => stillAt(await record(textOf(text)), 1, 'en').still.scenes[0] as Scene;
 const cellsIn = async (text: string) =>
-  figureColumns(await sceneOf(text), 2000, 1, { first: 1, count: 9 })?.cells ?? [];
+  figureLogs(await sceneOf(text), 2000, 400, false).logs.rows.map(({ cells }) => cells.map(({ cell }) => cell));
 
 test.for([
   [`${REPLACED}; crash S2`, ['S1 2']],

@@ -7,3 +7,15 @@ export function shorten(text: string, length = MAX_LENGTH): string {
   const half = length / 2 - 1;
   return letters.length <= length ? text : `${letters.slice(0, half).join('')}…${letters.slice(-half).join('')}`;
 }
+
+/** The longest start of a label that fits with "…" after it. Undefined if that has fewer than two characters. */
+export function shortened(label: string, fits: (text: string) => boolean): string | undefined {
+  const letters = [...label];
+  let longest: string | undefined;
+  for (let count = 2; count < letters.length; count++) {
+    const text = `${letters.slice(0, count).join('')}…`;
+    if (!fits(text)) break;
+    longest = text;
+  }
+  return longest;
+}

@@ -13,6 +13,7 @@ import untaught from '../../panels/figure/untaught.css?inline';
 import logControls from '../../panels/logs/controls.css?inline';
 import { controlsIn } from '../../panels/logs/controls.js';
 import { lazyFolding } from '../../panels/logs/folds/lazy.js';
+import * as logs from '../../panels/logs/panel.js';
 import { requestLines } from '../../panels/logs/requests.js';
 import * as scenario from '../../panels/scenario/panel.js';
 import scenarioCss from '../../panels/scenario/scenario.css?inline';
@@ -33,6 +34,7 @@ import type { Store } from '../../state/store.js';
 import { Workbench } from '../../state/workbench.js';
 import menu from '../../ui/controls/menu.css?inline';
 import controls from '../../ui/controls.css?inline';
+import { isDrawnAsPost } from '../../ui/in-post.js';
 import switches from '../../ui/switch.css?inline';
 import { deferDebuggedCommands } from '../shell/defer-commands.js';
 import { FileDrop } from '../shell/file-drop.js';
@@ -60,7 +62,10 @@ const ALL_PANELS: PanelSet<Strings> = {
   sentence: sentence.mount,
   toolbar: toolbar.mount,
   stage: stage.mount,
-  logs: (context) => PANELS.logs(context, controlsIn(context.t), lazyFolding(context), requestLines),
+  logs: (context) =>
+    isDrawnAsPost(context)
+      ? PANELS.logs(context)
+      : logs.mount(context, controlsIn(context.t), lazyFolding(context), requestLines),
   drawing: async (context) => (await import('../../panels/drawings/panel.js')).mount(context, collapsible(context)),
   controls: (context) => PANELS.controls(context, () => lessonSpeed(context)),
   transport: transport.mount,

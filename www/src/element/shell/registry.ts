@@ -4,7 +4,7 @@ import { isSpareIn, withoutSpares } from '../../model/cluster/spares.js';
 import * as caption from '../../panels/figure/caption.js';
 import * as controls from '../../panels/figure/controls.js';
 import * as status from '../../panels/figure/status.js';
-import * as logs from '../../panels/logs/panel.js';
+import * as logs from '../../panels/logs/post/panel.js';
 import { mountRing } from '../../panels/stage/ring-panel.js';
 import type { PanelCommand } from '../../state/commands.js';
 import type { Mount, PanelContext } from '../../ui/panel.js';

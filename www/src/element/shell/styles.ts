@@ -1,5 +1,6 @@
 import figure from '../../panels/figure/figure.css?inline';
 import logs from '../../panels/logs/logs.css?inline';
+import postLogs from '../../panels/logs/post/post.css?inline';
 import ring from '../../panels/stage/ring.css?inline';
 import base from '../../ui/base.css?inline';
 import buttons from '../../ui/buttons.css?inline';
@@ -12,7 +13,20 @@ import shared from './layout.css?inline';
 /** The style sheet of a figure. The application passes its extra styles as arguments. Lazy panels bring their own. */
 export const styles = ({ controls = '', panels = [''], layout = '', lessonLayout = '' } = {}): CSSStyleSheet =>
   sheetOf(
-    [tokens, scale, buttons, base, controls, ring, logs, ...panels, fatal, shared, layout, figure, lessonLayout].join(
-      '\n',
-    ),
+    [
+      tokens,
+      scale,
+      buttons,
+      base,
+      controls,
+      ring,
+      logs,
+      postLogs,
+      ...panels,
+      fatal,
+      shared,
+      layout,
+      figure,
+      lessonLayout,
+    ].join('\n'),
   );

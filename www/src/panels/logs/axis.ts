@@ -1,5 +1,7 @@
 // Which indexes are visible, and where the scrollbar is. The window moves by whole indexes.
 
+import type { LogState } from '../../model/logs/log-cells.js';
+
 export interface Axis {
   first: number;
   last: number;
@@ -80,3 +82,7 @@ export const contains = ({ first, count }: Span, index: number): boolean => firs
 
 /** A fold takes the first columns of a window: for the last agreed index, the one after it, and an ellipsis. */
 export const FOLD_COLUMNS = 3;
+
+/** From so many servers, or visible entries, the view has the part name `dense-logs`. */
+export const isDense = ({ rows }: LogState): boolean =>
+  rows.length >= 7 || rows.reduce((sum, { log }) => sum + log.entries.length, 0) >= 20;

@@ -1,6 +1,18 @@
 import type { LogState } from '../../model/logs/log-cells.js';
 import type { Axis } from './axis.js';
-import type { Place } from './grid.js';
+
+/** A cell, by its server and one of its indexes. */
+export interface Place {
+  server: number;
+  index: number;
+}
+
+/** The cell that an event came from. */
+export function indexOfCell(target: EventTarget | null): (Place & { last: number }) | null {
+  const cell = target instanceof Element ? target.closest<HTMLElement>('[data-at]') : null;
+  const [server = 0, index = 0, last = 0] = (cell?.dataset.at ?? '').split(':').map(Number);
+  return cell ? { server, index, last } : null;
+}
 
 /** The cell that a key moves to; `null` if the key does not move the focus. */
 export function placeAfterKey(

@@ -100,17 +100,5 @@ export function twoLines(label: string): string[] {
   return at && label.length >= MIN_BROKEN ? [label.slice(0, at), label.slice(at)] : [label];
 }
 
-/** The longest start of a label that fits with "…" after it. Undefined if that has fewer than two characters. */
-export function shortened(label: string, fits: (text: string) => boolean): string | undefined {
-  const letters = [...label];
-  let longest: string | undefined;
-  for (let count = 2; count < letters.length; count++) {
-    const text = `${letters.slice(0, count).join('')}…`;
-    if (!fits(text)) break;
-    longest = text;
-  }
-  return longest;
-}
-
 /** A command before its sign, the sign, and the rest. The line through it leaves out the sign, which it would hide. */
 export const struckParts = (text: string): string[] => /^(.*?)([=+−]+)(.*)$/.exec(text)?.slice(1) ?? [text];

@@ -26,7 +26,7 @@ import { layOut, minimumSize, serverPosition } from './geometry/geometry.js';
 import { layOutRoundRing } from './geometry/round-ring.js';
 import { between, distance } from './geometry/walls.js';
 import { hasLongName } from './labels/names.js';
-import { distanceTo, IMPORTANCE, overlap, placeLabels, type Size } from './labels/placement.js';
+import { distanceTo, IMPORTANCE, overlap, type Size } from './labels/placement.js';
 import type { Measure } from './labels/spots.js';
 import { lossBox } from './marks/loss-mark.js';
 import { clearLosses } from './messages/clear-losses.js';
@@ -90,7 +90,8 @@ function problemsOf({ labels, placement, context, clients }: StageScene, state: 
   const { geometry } = context;
   const problems = geometry.scale < 1 ? ['it is scaled down'] : [];
   for (const { key, importance } of labels)
-    if (importance >= needed && !placement.get(key)) problems.push(`${key} is left out`);
+    if (importance >= needed && !placement.get(key) && !(key.startsWith('state') && placement.get(NOTE)))
+      problems.push(`${key} is left out`);
   const boxes = [...placement].flatMap(([key, choice]) => choice?.spot.map((box) => ({ key, box, ...choice })) ?? []);
   for (const [i, { key, box, label }] of boxes.entries()) {
     for (const other of boxes.slice(i + 1)) if (overlap(box, other.box)) problems.push(`${key} covers ${other.key}`);
@@ -121,23 +122,17 @@ function problemsOf({ labels, placement, context, clients }: StageScene, state: 
 const linesOf = ({ placement }: StageScene, labels: readonly { key: string }[]) =>
   labels.flatMap(({ key }) => placement.get(key)?.spot.flatMap(({ lines }) => lines ?? []) ?? []);
 
-/** Evening out the states must remove no value, mark the keys that are left out, and show equal states alike. */
+/** A state's label has its keys in order, marks those that are left out, and is the same for equal states. */
 function stateProblems(scene: StageScene): string[] {
-  const { geometry } = scene.context;
-  const first = { ...scene, placement: placeLabels(scene.labels, geometry, [legendIn(geometry)]) };
-  const note = linesOf(scene, [{ key: NOTE }]).join(' ');
   const looks = new Map<string, string>();
-  return scene.servers.flatMap(({ server, notes: { state }, values }) => {
-    const [before, after] = [first, scene].map((one) => linesOf(one, values).join(' ')) as [string, string];
-    const has = (text: string, i: number) =>
-      text.includes(state.values[i] as string) || text.includes(state.whole[i] as string);
-    const indexes = [...state.values.keys()];
-    const shown = indexes.filter((i) => has(after, i));
-    const look = looks.get(state.whole.join()) ?? shown.join();
-    looks.set(state.whole.join(), look);
+  return scene.servers.flatMap(({ server, notes: { state }, state: label }) => {
+    const shown = linesOf(scene, label ? [label] : []).flatMap((line) => line.replace(/^· /, '').split(' · '));
+    const look = looks.get(JSON.stringify(state)) ?? shown.join();
+    looks.set(JSON.stringify(state), look);
+    const isOwn = (text: string, i: number) => state.values[i]?.key.startsWith(text.split(/…| =/)[0] ?? '');
     return [
-      ...(indexes.some((i) => has(before, i) && !has(after + note, i)) ? ['lost a value'] : []),
-      ...(after && shown.length < state.size && !after.endsWith('…') ? ['has no ellipsis'] : []),
+      ...(shown.every(isOwn) ? [] : ['has its keys in another order']),
+      ...(shown.length > 0 && shown.length < state.size && !shown.at(-1)?.endsWith('…') ? ['has no ellipsis'] : []),
       ...(look === shown.join() ? [] : ['looks different']),
     ].map((problem) => `S${server.id} ${problem}`);
   });

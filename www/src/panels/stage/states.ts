@@ -1,7 +1,9 @@
-// Shows the same number of state machine keys for every server, and marks omitted keys. This runs after all labels are placed.
+// Gives each server's state one label, in the fullest form that has room beside all of them. This runs after all other labels are placed.
 
 import type { CoreStrings } from '../../i18n/index.js';
-import type { MachineState } from './facts.js';
+import { cutTo } from '../../ui/graphics/measure.js';
+import { entryText } from '../../ui/request-text.js';
+import type { MachineState, StateValue } from './facts.js';
 import { type Geometry, lineHeight, serverPosition } from './geometry/geometry.js';
 import { distance } from './geometry/walls.js';
 import { serverList, wrap } from './labels/labels.js';
@@ -9,17 +11,21 @@ import {
   type Box,
   IMPORTANCE,
   type Label,
-  overlap,
   type Placement,
   placeLabels,
   type Spot,
+  touches,
 } from './labels/placement.js';
 import { besideServer, type Measure, MIN_FONT, onStage, outsideRing, sizeOf } from './labels/spots.js';
 
 /** The most keys that a server shows, unless the state is highlighted. */
 export const USUAL_KEYS = 3;
-/** The label key of the note, which lists the values that do not fit beside every server. */
+/** The label key of the note, which has the states that do not fit beside their servers. */
 export const NOTE = 'state note';
+/** The widths to which a value is cut, if even one key has no room otherwise. */
+export const VALUE_WIDTHS = [170, 145, 125, 105, 84] as const;
+/** Even a highlighted key or value is cut beyond this many characters. */
+const MAX_WHOLE = 48;
 const MAX_NOTE_LINES = 3;
 const NOTE_WIDTHS = [260, 120];
 const NOTE_STEP = 14;
@@ -27,10 +33,9 @@ const NOTE_STEP = 14;
 export interface ServerState {
   id: number;
   state: MachineState;
-  /** The label keys of its role, and of the details that are not values. */
+  /** The label keys of its role and its other details. */
   caption: readonly string[];
-  /** One label for each of its first values. */
-  labels: readonly Label[];
+  label: Label;
   /** True if its first value answered a stale read. That value keeps a line of its own. */
   isStale: boolean;
 }
@@ -41,188 +46,178 @@ interface Stage {
   t: CoreStrings;
 }
 
-type Filter = (box: Box) => boolean;
-const anywhere: Filter = () => true;
+/** The last text ends with an ellipsis if the state has further keys. */
+const marked = (texts: string[], hasMore: boolean): string[] =>
+  hasMore ? [...texts.slice(0, -1), `${texts.at(-1)?.replace(/…$/, '') ?? ''} …`.trim()] : texts;
 
-/** The first `count` values. The last one ends with an ellipsis if there are further keys. */
-export function valueTexts({ values, whole, size }: MachineState, count: number, isWhole = false): string[] {
-  const texts = (isWhole ? whole : values).slice(0, count);
-  return texts.length < size ? [...texts.slice(0, -1), `${texts.at(-1) ?? ''} …`.trim()] : texts;
+/** The first `count` values, for a server's accessible name. */
+export function spokenValues({ values, size }: MachineState, count: number, isWhole = false): string[] {
+  const shown = values.slice(0, count);
+  const texts = shown.map(({ key, value, isLabel }) => entryText(key, value, isLabel, isWhole ? MAX_WHOLE : undefined));
+  return marked(texts, shown.length < size);
 }
 
-/** One line for each set of servers that have the same texts. `count` is the number of all servers. */
-export function sharedLines(texts: readonly (readonly [id: number, text: string])[], count: number, t: CoreStrings) {
-  return [...new Set(texts.map(([, text]) => text))].filter(Boolean).map((text) => {
-    const ids = texts.flatMap(([id, own]) => (own === text ? id : []));
-    return t.cluster.stateOf(ids.length === count && count > 1 ? null : serverList(ids, t.serverName), text);
+/** The first `count` values as they are drawn, each at most `px` wide. */
+export function valueTexts(state: MachineState, count: number, px: number, { geometry, measure, t }: Stage): string[] {
+  const cut = (text: string, room: number) => cutTo(endCut(text), room, geometry.font, measure);
+  const shown = state.values.slice(0, count);
+  const labels = shown.filter(({ isLabel }) => isLabel);
+  const textOf = (one: StateValue) => {
+    const { key, value, isLabel } = one;
+    // All labels share one text, the oldest first.
+    if (isLabel) return one === labels[0] ? cut(t.cluster.applied(labels.map((label) => label.key).reverse()), px) : '';
+    const rest = ` = ${endCut(value) || '""'}`;
+    // A long key leaves most of the room to its value.
+    const start = cut(key, Math.max(0.4 * px, px - measure(rest, geometry.font)));
+    return start + cutTo(rest, px - measure(start, geometry.font), geometry.font, measure);
+  };
+  return marked(shown.map(textOf).filter(Boolean), shown.length < state.size);
+}
+
+const endCut = (text: string): string =>
+  [...text].length > MAX_WHOLE ? `${[...text].slice(0, MAX_WHOLE - 1).join('')}…` : text;
+
+/** One line for each set of servers that have the same values. */
+export function sharedLines(
+  states: readonly Pick<ServerState, 'id' | 'state'>[],
+  count: number,
+  stage: Stage,
+  px = Infinity,
+): string[] {
+  const { t, geometry } = stage;
+  const texts = states.map(({ state }) => valueTexts(state, count, px, stage).join(' · '));
+  return [...new Set(texts)].map((text) => {
+    const ids = states.flatMap(({ id }, i) => (texts[i] === text ? id : []));
+    const isAll = ids.length === geometry.places.size && ids.length > 1;
+    return t.cluster.stateOf(isAll ? null : serverList(ids, t.serverName), text);
   });
 }
 
-/** Spots for a server's values, with one box for each line. `caption` has the boxes of its role and its other details. */
+/** Spots for a server's values, with one box for each line. They read from the top, whichever side of the server they are on. */
 export function* stateSpots(
-  id: number,
+  { id, caption, isStale }: Pick<ServerState, 'id' | 'caption' | 'isStale'>,
   texts: readonly string[],
-  caption: readonly Box[],
+  placed: Placement,
   { geometry, measure }: Stage,
-  perLine = texts.length,
-): Generator<Spot> {
+): Generator<Spot | null> {
   const center = serverPosition(geometry, id);
-  const [head, last] = [caption[0], caption.at(-1)];
+  const boxes = caption.flatMap((key) => placed.get(key)?.spot ?? []);
+  const [head, last] = [boxes[0], boxes.at(-1)];
   if (!head || !last) return;
   const step = lineHeight(geometry.font);
   const boxOf = (text: string) => ({ ...sizeOf(measure, text, geometry.font), lines: [text] });
-  // A line that is nearer to a neighbour would be mistaken for that server's.
-  const isOwn = (box: Box) =>
-    [...geometry.places.values()].every((other) => distance(box, other) >= distance(box, center));
-  function* arrangements(lines: string[], anchor: Box): Generator<Box[]> {
-    const isAbove = anchor.y < center.y;
-    const stack = (rows: string[], x: number, top: number, align: number) =>
-      rows.map(boxOf).map((box, i) => onStage({ ...box, x: x + (align * box.width) / 2, y: top + i * step }, geometry));
-    const top = isAbove ? anchor.y - lines.length * step : anchor.y + step;
-    for (const align of [0, 1, -1]) yield stack(lines, anchor.x - (align * anchor.width) / 2, top, align);
-    const [first, ...rest] = lines;
-    const inLine = boxOf(`· ${first}`);
-    const beside = { ...inLine, x: anchor.x + (anchor.width + inLine.width) / 2, y: anchor.y };
-    yield [beside, ...stack(rest, anchor.x, isAbove ? top + step : top, 0)];
-  }
-  const wrappings = Array.from({ length: perLine }, (_, i) => perLine - i).map((length) =>
-    texts.flatMap((_, i) => (i % length === 0 ? texts.slice(i, i + length).join(' · ') : [])),
-  );
-  const candidates = wrappings.flatMap((lines) =>
-    [...new Set([last, head])].flatMap((box) => [...arrangements(lines, box)]),
-  );
-  for (const lines of wrappings) {
-    const boxes = lines.map(boxOf);
-    const size = { width: Math.max(...boxes.map(({ width }) => width)), height: lines.length * step };
+  const stack = (lines: readonly string[], x: number, top: number, align = 0) =>
+    lines.map(boxOf).map((box, i) => onStage({ ...box, x: x + (align * box.width) / 2, y: top + i * step }, geometry));
+  const joined = isStale || texts.length === 1 ? [] : [[texts.join(' · ')]];
+  const candidates: Box[][] = [];
+  for (const lines of [...joined, texts])
+    for (const anchor of new Set([last, head])) {
+      const top = anchor.y < center.y ? anchor.y - lines.length * step : anchor.y + step;
+      const inLine = boxOf(`· ${lines[0]}`);
+      const beside =
+        lines.length === 1 ? [[{ ...inLine, x: anchor.x + (anchor.width + inLine.width) / 2, y: anchor.y }]] : [];
+      const stacked = [0, 1, -1].map((align) => stack(lines, anchor.x - (align * anchor.width) / 2, top, align));
+      candidates.push(...(geometry.lines === 1 ? [...beside, ...stacked] : [...stacked, ...beside]));
+    }
+  for (const lines of [...joined, texts]) {
+    const size = { width: Math.max(...lines.map((line) => boxOf(line).width)), height: lines.length * step };
     for (const [{ x, y }] of besideServer(center, size, geometry))
-      candidates.push(boxes.map((box, i) => ({ ...box, x, y: y + (i - (lines.length - 1) / 2) * step })));
+      candidates.push(stack(lines, x, y - ((lines.length - 1) / 2) * step));
   }
-  for (const [first, ...rest] of candidates) if (first && [first, ...rest].every(isOwn)) yield [first, ...rest];
+  // A line that reaches nearer to a neighbour would be mistaken for that server's.
+  const others = [...geometry.places.values()].filter((other) => other !== center);
+  const isOwn = ({ x, y, width }: Box) =>
+    [-1, 1].every((side) => {
+      const end = { x: x + (side * width) / 2, y };
+      return others.every((other) => distance(end, other) > distance(end, center) + 4);
+    });
+  for (const [first, ...rest] of candidates) yield first && [first, ...rest].every(isOwn) ? [first, ...rest] : null;
+}
+
+export interface StateOptions {
+  isHighlighted: boolean;
+  /** A picture has either the whole states, or none. */
+  isPicture: boolean;
 }
 
 /**
- * Gives every server the same number of keys, and no fewer than any of them has in `placement`. If there is no room for that, the
- * values that not all of them can show move to one note. Without room for the note, each server keeps its own. No other label moves.
+ * Every server gets the same form, because a value beside only some would say that the others have none. No label lies across a
+ * link, and no other label moves. `placement` has the shortest form of each state, where that found room.
  */
-export function equalizeStates(
+export function fitStates(
   placement: Placement,
   servers: readonly ServerState[],
-  { isHighlighted, isStory }: { isHighlighted: boolean; isStory: boolean },
+  { isHighlighted, isPicture }: StateOptions,
   controls: readonly Box[],
   stage: Stage,
 ): Placement {
-  const { geometry, t } = stage;
-  const boxesIn = (placed: Placement, keys: Iterable<string>) =>
-    [...keys].flatMap((key) => placed.get(key)?.spot ?? []);
-  const countShown = ({ labels }: ServerState) => labels.findLastIndex(({ key }) => placement.get(key)) + 1;
-  const isComplete = ({ labels, state }: ServerState, isWhole: boolean) =>
-    labels.length === state.size &&
-    labels.every(({ key }) => placement.get(key)) &&
-    (!isWhole || state.whole.join() === state.values.join());
-  if (servers.every((server) => isComplete(server, isHighlighted))) return placement;
+  const { geometry } = stage;
+  if (servers.length === 0) return placement;
+  const without = (left: readonly ServerState[]): Placement =>
+    new Map([...placement, ...left.map(({ label }) => [label.key, null] as const)]);
+  const links = geometry.groups.flatMap((side) =>
+    side.flatMap((a) =>
+      side.filter((b) => a < b).map((b) => [serverPosition(geometry, a), serverPosition(geometry, b)] as const),
+    ),
+  );
+  const isClear = (box: Box) => !touches(links, box, 0.5);
 
   /** Puts a label in a free spot. `null` if there is none. */
-  function placeLabel(placed: Placement, label: Label, spots: Label['spots']): Placement | null {
-    const spot = placeLabels([{ ...label, importance: IMPORTANCE.extra, spots }], geometry, [
-      ...controls,
-      ...boxesIn(placed, placed.keys()),
-    ]).get(label.key)?.spot;
+  function add(placed: Placement, label: Label, spots: Iterable<Spot | null>, allows: (box: Box) => boolean) {
+    const taken = [...controls, ...[...placed.values()].flatMap((choice) => choice?.spot ?? [])];
+    function* allowed() {
+      for (const spot of spots) yield spot?.every(allows) ? spot : null;
+    }
+    const own = { ...label, importance: IMPORTANCE.extra, spots: allowed };
+    const spot = placeLabels([own], geometry, taken).get(label.key)?.spot;
     // Keep the index from the first pass, because playback uses it to find the same spot in the next frame.
     const index = placement.get(label.key)?.index ?? -1;
     return spot ? new Map(placed).set(label.key, { label, spot, index }) : null;
   }
 
-  const without = (placed: Placement, labels: readonly Label[]): Placement =>
-    new Map([...placed, ...labels.map(({ key }) => [key, null] as const)]);
-
-  /** Places the first `count` values of a server, all in its first label. */
-  function placeValues(
-    placed: Placement,
-    server: ServerState,
-    count: number,
-    allows = anywhere,
-    isWhole = false,
-  ): Placement | null {
-    const { id, state, labels, caption, isStale } = server;
-    const texts = valueTexts(state, count, isWhole);
-    return placeLabel(without(placed, labels), labels[0] as Label, function* () {
-      for (const spot of stateSpots(id, texts, boxesIn(placed, caption), stage, isStale ? 1 : texts.length))
-        if (spot.every(allows)) yield spot;
-    });
-  }
-
-  const placeAllValues = (count: number, allows: Filter, isWhole = false) =>
+  const beside = (count: number, px: number, allows: (box: Box) => boolean = isClear) =>
     servers.reduce<Placement | null>((placed, server) => {
-      const isKept = isComplete(server, isWhole) && server.state.size <= count;
-      return placed && !isKept ? placeValues(placed, server, count, allows, isWhole) : placed;
-    }, placement);
+      const texts = valueTexts(server.state, count, px, stage);
+      return placed && add(placed, server.label, stateSpots(server, texts, placed, stage), allows);
+    }, without(servers));
 
-  const isOutside = outsideRing(geometry);
-  const most = Math.max(...servers.map(countShown));
+  const stale = servers.filter(({ isStale }) => isStale);
+  const others = servers.filter(({ isStale }) => !isStale);
+  function inNote(count: number, allows: (box: Box) => boolean) {
+    const lines = sharedLines(servers, count, stage, VALUE_WIDTHS[0]);
+    const label = { key: NOTE, importance: IMPORTANCE.extra, prefers: outsideRing(geometry), spots: () => [] };
+    return lines.length > MAX_NOTE_LINES ? null : add(without(others), label, noteSpots(lines, stage), allows);
+  }
+
   const longest = Math.max(...servers.map(({ state }) => state.values.length));
-  const limit = isHighlighted ? longest : Math.min(USUAL_KEYS, longest);
-
-  function tryBesideServers(allows: Filter): Placement | null {
-    for (let count = limit; count >= Math.max(1, most); count--) {
-      const placed = (isHighlighted && placeAllValues(count, allows, true)) || placeAllValues(count, allows);
+  const limit = isHighlighted || isPicture ? longest : Math.min(USUAL_KEYS, longest);
+  /** Fewer keys come before a value that is cut. */
+  function shortened(allows?: (box: Box) => boolean): Placement | null {
+    const counts = Array.from({ length: limit }, (_, i) => [limit - i, Infinity] as const);
+    for (const [count, px] of [...counts, ...VALUE_WIDTHS.map((width) => [1, width] as const)]) {
+      const placed = beside(count, px, allows);
       if (placed) return placed;
     }
     return null;
   }
 
-  /** `count` values stay beside each server, and the note has the others up to `last`. */
-  function tryNoteWith(count: number, last: number, allows: Filter): Placement | null {
-    // Without a value beside the servers, the note ends with the ellipsis.
-    const textOf = ({ state }: ServerState) => (count ? state.values.slice(count, last) : valueTexts(state, last));
-    const texts = servers.map((server) => [server.id, textOf(server).join(' · ')] as const);
-    const lines = sharedLines(texts, geometry.places.size, t);
-    // With no value beside the servers, the note must be one line, so servers whose states differ keep a value beside them.
-    if (lines.length > (count ? MAX_NOTE_LINES : 1)) return null;
-    const placed = count
-      ? placeAllValues(count, allows)
-      : without(
-          placement,
-          servers.flatMap(({ labels }) => labels),
-        );
-    const spots = () => noteSpots(lines, stage);
-    return placed && placeLabel(placed, { key: NOTE, importance: IMPORTANCE.extra, prefers: isOutside, spots }, spots);
-  }
-
-  function tryNote(allows: Filter): Placement | null {
-    const least = servers.some(({ isStale }) => isStale) ? 1 : 0;
-    for (let count = most - 1; count >= least; count--) {
-      const placed = tryNoteWith(count, limit, allows) ?? (most < limit ? tryNoteWith(count, most, allows) : null);
-      if (placed) return placed;
-    }
-    return null;
-  }
-
-  // Text inside the ring collides with links and messages, so a story prefers the note. Elsewhere a workload would make it flicker.
-  const equal =
-    tryBesideServers(isOutside) ??
-    (isStory && !isHighlighted ? tryNote(isOutside) : null) ??
-    tryBesideServers(anywhere) ??
-    tryNote(anywhere);
-  if (equal) return equal;
-
-  /** The values stay where they are, and the ellipsis gets a box of its own. */
-  function placeEllipsis(placed: Placement, { id, labels, caption }: ServerState): Placement | null {
-    const keys = labels.map(({ key }) => key);
-    const label = labels.findLast(({ key }) => placed.get(key)) ?? (labels[0] as Label);
-    const own = placed.get(label.key)?.spot;
-    return placeLabel(without(placed, [label]), label, function* () {
-      for (const spot of stateSpots(id, ['…'], boxesIn(placed, [...caption, ...keys]), stage))
-        if (own && !overlap(own[0], spot[0])) yield [...own, ...spot];
-    });
-  }
-  return servers.reduce((placed, server) => {
-    if (isComplete(server, false)) return placed;
-    for (let count = Math.max(1, most); count >= countShown(server); count--) {
-      const next = placeValues(placed, server, count);
-      if (next) return next;
-    }
-    return placeEllipsis(placed, server) ?? placed;
-  }, placement);
+  const anywhere = () => true;
+  if (isPicture) return beside(limit, Infinity) ?? without(others);
+  if (isHighlighted)
+    return (
+      beside(limit, Infinity) ??
+      inNote(limit, anywhere) ??
+      shortened() ??
+      shortened(anywhere) ??
+      inNote(1, anywhere) ??
+      placement
+    );
+  const isPost = geometry.inPost === true;
+  return (
+    shortened() ??
+    inNote(1, isClear) ??
+    (isPost ? without(others) : (shortened(anywhere) ?? (stale.length > 0 ? placement : without(servers))))
+  );
 }
 
 /** Spots for the note, anywhere on the stage: from the bottom up and from the middle outwards. Narrower wrapping is tried last. */

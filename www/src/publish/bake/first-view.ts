@@ -19,11 +19,9 @@ export function firstViewOf(
   const { source = '', highlight = '' } = attributes;
   const figure = optionsOf(attributes);
   const buttons = buttonsIn(source);
+  const { size, heights } = sizeOf(runsIn(recording), figure, highlight, hasDrawing(parts), language, buttons);
   return {
-    size:
-      'height' in attributes
-        ? {}
-        : { [SIZE]: sizeOf(runsIn(recording), figure, highlight, hasDrawing(parts), language, buttons) },
-    poster: posterOf(runsIn(recording), figure, highlight, language, changeMembership(buttons)),
+    size: 'height' in attributes ? {} : { [SIZE]: size },
+    poster: posterOf(runsIn(recording), figure, highlight, language, heights, changeMembership(buttons)),
   };
 }

@@ -14,10 +14,11 @@ import { prepareForFigure } from '../../state/sources/recording-in-figure.js';
 import { runAhead } from '../../state/story/story.js';
 import { widthOf } from '../../ui/graphics/letters.js';
 import type { Language } from '../../util/language.js';
+import { extraHeightOfLogs, heightOfRows } from '../poster/logs/log-height.js';
 import { stillOf } from '../poster/moment.js';
 import { MAX_RING, ringRoom } from '../poster/ring/ring-room.js';
 import { hasSequence, sequenceHeight } from '../poster/sequence.js';
-import { heightBelowLogs, heightOfRows } from '../poster/views.js';
+import type { ViewHeights } from '../poster/views.js';
 import { buttonRowWords, LOGS_LAST, layoutRules } from './button-layout.js';
 
 /** The attribute that holds the result of `sizeOf`. */
@@ -39,7 +40,7 @@ const TITLE = { boldFont: 16.5, line: 20, margin: 6 };
 /** The room for the sentences about a reader's move. A change of membership and a press of several stages each add a line. */
 const PLAYABLE = { font: 16, lines: 2, narrowLines: 3 };
 
-/** Words such as `ring-220`, which sets `--raft-fit-ring`, and those of button-layout.ts. It moves the runs. */
+/** Words such as `ring-220`, which sets `--raft-fit-ring`, and those of button-layout.ts, with the views' heights. It moves the runs. */
 export function sizeOf(
   runs: RecordedRun[],
   figure: FigureOptions,
@@ -47,21 +48,22 @@ export function sizeOf(
   hasDrawing: boolean,
   language: Language,
   buttons: readonly ButtonLine[] = [],
-): string {
+): { size: string; heights: ViewHeights } {
   const hasChanges = changeMembership(buttons);
   const { scenes } = stillOf(runs, figure, highlight, language);
-  const belowLogs = Math.max(...scenes.map(heightBelowLogs));
+  const belowLogs = Math.max(...scenes.map(extraHeightOfLogs));
   const members = new Set<number>();
   for (const server of serverStates(runs)) if (hasChanges || !isSpare(server)) members.add(server.id);
   const servers = members.size;
   const table = Math.max(...scenes.map((scene) => ringRoom(scene, hasChanges).table));
   const drawingIn = (view: string) => (hasDrawing && drawingHost(figure.show) === view ? DRAWING : 0);
-  const views = Object.entries({
+  const heights = {
     ring: Math.min(buttons.length > 0 ? MAX_RING_WITH_BUTTONS : MAX_RING, minimumSize(servers).height + table),
     logs: heightOfRows(servers) + belowLogs + drawingIn('logs'),
     diagram: Math.max(220, 80 + 28 * servers) + drawingIn('diagram'),
     sequence: hasSequence(figure) ? Math.min(MAX_SEQUENCE, Math.max(...scenes.map(sequenceHeight))) : 0,
-  }).filter(([view]) => viewsIn(figure.show).some((shown) => shown === view));
+  };
+  const views = Object.entries(heights).filter(([view]) => viewsIn(figure.show).some((shown) => shown === view));
 
   const captions = runs.flatMap((run) => captionsOf(run, figure, language));
   const isPlayable = typeof figure.allow === 'string';
@@ -83,12 +85,11 @@ export function sizeOf(
     'narrow-lines': isPlayable ? Math.max(PLAYABLE.narrowLines + extra, lines(NARROW) + 1) : narrowLines,
   });
   const words = [...views, ...caption, ...titleHeights(runs, figure, language)].map((pair) => pair.join('-'));
-  if (buttons.length === 0) return words.join(' ');
+  if (buttons.length === 0) return { size: words.join(' '), heights };
   const isTall = views.reduce((sum, [, height]) => sum + height, 0) > MAX_RING_WITH_BUTTONS;
   const hasOnlyPair = viewsIn(figure.show).every((view) => ['ring', 'logs', 'caption'].includes(view));
-  return [...words, ...buttonRowWords(buttons, figure, language), ...(isTall && hasOnlyPair ? [LOGS_LAST] : [])].join(
-    ' ',
-  );
+  words.push(...buttonRowWords(buttons, figure, language), ...(isTall && hasOnlyPair ? [LOGS_LAST] : []));
+  return { size: words.join(' '), heights };
 }
 
 /** The style rules for these values of the attribute. */

@@ -26,23 +26,33 @@ async function poster(text: string): Promise<string> {
 describe.each([
   ['picture', picture],
   ['poster', poster],
-])('a %s shows', (_, draw) => {
+])('a %s shows', (kind, draw) => {
+  // A poster has the marks of its figure. A picture has some of them as a table or as notes.
+  const either = (inPicture: RegExp, inPoster: RegExp) => (kind === 'picture' ? inPicture : inPoster);
   test.each([
     ['votes', 'servers 4\nsplit-vote S1 S3\nhighlight votes', /2 of 4 votes.*voted S1.*voted S3/],
     ['timeouts', `${LED}highlight timeouts`, /(Follower\|\d+ ms.*){2}/],
-    ['the timeouts of a crowd', 'servers 10\nelect S1\nhighlight timeouts', /(S\d+: \d+ ms\|){9}/],
+    [
+      'the timeouts of a crowd',
+      'servers 10\nelect S1\nhighlight timeouts',
+      either(/(S\d+: \d+ ms\|){9}/, /election timer/),
+    ],
     [
       'progress',
       `${LED}crash S3\nwrite x = 2\nhighlight progress`,
-      /nextIndex\|matchIndex\|S1\|–\|–\|S2\|4\|3\|S3\|\d\|2/,
+      either(/nextIndex\|matchIndex\|S1\|–\|–\|S2\|4\|3\|S3\|\d\|2/, /x=2\|M\|N\|S3.*x=1\|M.*matchIndex/),
     ],
-    ['state', `${LED}highlight state`, /(x = 1.*){3}lastApplied\|S1\|2/],
-    ['quorums', `${LED}highlight quorums`, /Leader\|elected S1\|(· )?counted for #2/],
-    ['a read', `${LED}read x`, /Client \w at S1: get x → 1/],
+    [
+      'state',
+      `${LED}highlight state`,
+      either(/(x = 1.*){3}lastApplied\|S1\|2/, /(x = 1.*){3}(x=1\|A.*){3}lastApplied/),
+    ],
+    ['quorums', `${LED}highlight quorums`, /elected S1\|counted for #2\|in both/],
+    ['a read', `${LED}read x`, either(/Client \w at S1: get x → 1/, /client A\|get x\|→ 1/)],
     [
       'a stale read',
       `rule read-index off\n${LED}isolate S1\nelect S2\nwrite x = 2\nread x from S1`,
-      /x = 1.*x = 2.*get x → 1 \(stale\)/,
+      /x = 1.*x = 2.*get x.→ 1 \(stale\)/,
     ],
     [
       'a joint entry',
@@ -60,7 +70,7 @@ describe.each([
     [
       'an overwritten entry',
       `${LED}isolate S1\nappend X\nelect S2\nheal\nhighlight S1#3`,
-      /Entry 3 \(X, term 1\) was overwritten on S1/,
+      either(/Entry 3 \(X, term 1\) was overwritten on S1/, /no-op\|X\|S2.*overwritten/),
     ],
     [
       'highlighted messages',
@@ -82,8 +92,12 @@ describe.each([
 
   test('nothing of the history behind given logs', async () => {
     const before = await draw(`rest 1\n${GIVEN}`);
-    expect(texts(before).filter((text) => !/^(S?\d|Logs|Differs\.)$/.test(text))).toEqual([]);
-    expect(before).not.toContain(`stroke="${LIGHT.ink}"`);
+    expect(
+      texts(before).filter(
+        (text) => !/^(S?\d|Logs|Differs\.|conflicting|not known to be committed|term|…)$/.test(text),
+      ),
+    ).toEqual([]);
+    expect(all(parseHtml(before), `path[fill="${LIGHT.ink}"]`)).toEqual([]);
     const after = texts(await draw(`rest 2\n${GIVEN}`)).join();
     expect(after).toContain('RequestVote');
     expect(after).not.toMatch(/PreVote|x=/);
@@ -97,11 +111,11 @@ describe.each([
 });
 
 describe('a picture', () => {
-  test('shows the chosen caption, and a read only at the caption after it', async () => {
+  test('shows the chosen caption, and lists a read only at the caption after it', async () => {
     const figure = await record(`${LED}read x\n> One.\ncrash S2\n> Two.\n> Three.`);
     const shown = captionNumbers(figure).map((caption) => texts(pictureOf(figure, { language: 'en', caption })));
     expect(shown.map((lines) => lines.at(-1))).toEqual(['One.', 'Two.', 'Three.']);
-    expect(shown.map((lines) => lines.join().includes('get x'))).toEqual([true, false, false]);
+    expect(shown.map((lines) => lines.join().includes('at S1: get x'))).toEqual([true, false, false]);
     expect(() => pictureOf(figure, { language: 'en', caption: 4 })).toThrow(/4/);
   });
 

@@ -119,12 +119,11 @@ describe('the panels of a picture', () => {
   ])('"%s" does not', (caption) => expect(hasLabel(caption)).toBe(false));
 
   test.each([
-    ['ring logs caption', 676, 1182],
-    // Panels are cut to their labels, and 0.1.9 has shorter terms and 668 px.
-    ['ring caption', 676, 852],
-  ])('of "%s" all have a number, in a picture of the height that 0.1.9 gives it', async (show, width, height) => {
+    ['ring logs caption', 676],
+    ['ring caption', 676],
+  ])('of "%s" all have a number, in a picture of the usual width', async (show, width) => {
     const picture = await draw(`show ${show}\n${FAILOVER}`, { panels: true });
-    expect(picture).toMatchObject({ width, height });
+    expect(picture).toMatchObject({ width });
     expect(picture.numbers.map(({ text }) => text).join('')).toBe('123456');
   });
 

@@ -10,7 +10,7 @@ import { all, parseHtml } from '../bake/page/html.js';
 import { asElement, runsIn } from '../bake/recording.js';
 import { record } from '../markdown/recorder.js';
 import { LIGHT } from '../poster/colours.js';
-import { drawLogs, MAX_INDEXES } from '../poster/logs/logs.js';
+import { drawLogs, drawPosterLogs, MAX_INDEXES } from '../poster/logs/logs.js';
 import { stillOf } from '../poster/moment.js';
 import type { Scene } from '../poster/view.js';
 import { pictureOf } from './picture.js';
@@ -30,7 +30,7 @@ test('every server shows all four writes, in a picture and in a poster', async (
   const commands = ['balance=100', 'name=alice', 'balance=250', 'name=bob'];
   const { figure, scene } = await sceneOf(`servers 3\nelect S1\n${writes(commands)}`);
   const texts = textsOf(pictureOf(figure, { language: 'en' }));
-  const { marks } = drawLogs({ ...scene, isPoster: true }, 330, false);
+  const { marks } = drawPosterLogs(scene, 319, false, 220);
   const poster = marks.map((mark) => (mark.kind === 'text' ? mark.text : '')).join('');
   for (const command of commands) {
     expect(texts.filter((text) => text === command)).toHaveLength(3);
@@ -39,17 +39,17 @@ test('every server shows all four writes, in a picture and in a poster', async (
 });
 
 test('a crowded poster marks each command that it shortens', async () => {
-  const { scene } = await sceneOf(`servers 1\nelect S1\n${writes(numbered(10).map((one) => `balance${one}`))}`);
-  const texts = drawLogs({ ...scene, isPoster: true }, 330, false).marks.flatMap((mark) =>
-    mark.kind === 'text' ? mark.text : [],
+  const { scene } = await sceneOf(
+    `servers 1\nelect S1\n${writes(numbered(10).map((one) => `${'balance'.repeat(5)}${one}`))}`,
   );
-  expect(texts.filter((text) => /(…|v|no-op)$/.test(text))).toHaveLength(11);
+  const texts = drawPosterLogs(scene, 319, false, 220).marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
+  expect(texts.filter((text) => text.startsWith('balance')).map((text) => text.at(-1))).toEqual(['…']);
 });
 
 test('a crowded poster keeps a highlighted command whole', async () => {
   const commands = numbered(11).map((one) => `balance${one}`);
   const { scene } = await sceneOf(`servers 1\nelect S1\n${writes(commands)}\nhighlight #7`);
-  const { marks } = drawLogs({ ...scene, isPoster: true }, 330, false);
+  const { marks } = drawPosterLogs(scene, 319, false, 220);
   expect(marks.map((mark) => (mark.kind === 'text' ? mark.text : '')).join('')).toContain('balancek7=v');
 });
 

@@ -55,11 +55,11 @@ const WORDS = { en, zh };
 export const sentences = (all: string[], t: Scene['t']): string =>
   WORDS[languageIn(t.tag)].sentences(all.map((one) => one.replace(/[.。]$/, '')));
 
-/** `details` are those of the servers from 1 on. */
+/** `details` are by server id. */
 export function describeRing(
   { run, t, story }: Scene,
   membership: ClusterMembership,
-  details: { text: string }[][],
+  details: ReadonlyMap<number, readonly string[]>,
 ): string {
   const frame = run.frame();
   const words = WORDS[languageIn(t.tag)];
@@ -70,7 +70,7 @@ export function describeRing(
     const whole = t.serverLabel(server, appearance(server));
     // The label ends with the commitIndex.
     const label = isInventedCommit(story?.given, server.commitIndex) ? whole.replace(/[,，][^,，]*$/, '') : whole;
-    const more = details[server.id - 1]?.map(({ text }) => text) ?? [];
+    const more = details.get(server.id) ?? [];
     return words.list([label, ...notes, ...describeServer(server, status, t).notes, ...more]);
   });
   const groups = findPartitionGroups(frame, membership);

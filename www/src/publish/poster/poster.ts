@@ -16,7 +16,7 @@ import { statusOf } from './status.js';
 import { svgOf } from './svg.js';
 import { withTapTargets } from './taps.js';
 import type { Scene } from './view.js';
-import { viewsOf } from './views.js';
+import { type ViewHeights, viewsOf } from './views.js';
 
 /** Only `span` and `svg`, because Markdown may have put the element into a paragraph. */
 export const span = (name: string, html: string, attributes = ''): string =>
@@ -33,16 +33,18 @@ export function posterOf(
   figure: FigureOptions,
   highlight: string,
   language: Language,
+  heights: ViewHeights,
   changesMembership = false,
 ): string {
   const { scenes, captions } = stillOf(runs, figure, highlight, language);
   const takesTaps = typeof figure.allow === 'string' && parseAllow(figure.allow).includes('crash');
   const pictures = scenes.map((scene) => {
     const status = statusOf(scene, figure).map(({ name, text }) => span(name, escaped(text)));
-    const views = viewsOf({ ...scene, takesTaps, inPost: true, room: ringRoom(scene, changesMembership) }, figure).map(
-      (view) => span(view.name, withTapTargets(svgOf(view), view.marks) + (view.stacked ? svgOf(view.stacked) : '')),
+    const views = viewsOf({ ...scene, takesTaps, room: ringRoom(scene, changesMembership) }, figure, heights).map(
+      (view) =>
+        span(view.name, [view, view.stacked].map((one) => (one ? withTapTargets(svgOf(one), one.marks) : '')).join('')),
     );
-    const sequence = hasSequence(figure) ? sequencePoster(scene, figure) : '';
+    const sequence = hasSequence(figure) ? sequencePoster(scene, figure, heights.sequence) : '';
     return span('run', span('status', status.join(' ')) + span('views', views.join('')) + sequence);
   });
   const [{ run, t }] = scenes as [Scene];

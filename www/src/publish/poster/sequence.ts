@@ -54,7 +54,8 @@ export function sequenceReader(figure: FigureOptions, onProgress?: OnProgress): 
   };
 }
 
-function partsOf(whole: Sequence, width: number, { t }: Scene): [header: Block, ...body: Block[]] {
+/** In a view of `height` that is scrolled to the end, the first row in sight is whole. */
+function partsOf(whole: Sequence, width: number, { t }: Scene, height = Infinity): [header: Block, ...body: Block[]] {
   const sequence = excerpt(whole, Math.max(0, whole.rows.length - MAX_ROWS), whole.rows.length, t);
   const layout = layOut(sequence, width, LIGHT, t);
   const block = (strip: Strip): Block => ({ ...strip, width: layout.width, alternative: '' });
@@ -69,6 +70,10 @@ function partsOf(whole: Sequence, width: number, { t }: Scene): [header: Block, 
       alternative: sentences(phrases.slice(first, end), t),
     });
   }
+  const room = height - layout.header.height;
+  const heights = layout.rows.map((_, first) => heightOf(layout.rows.slice(first)));
+  const last = body.at(-1);
+  if (last && Number(heights[0]) > room) last.height += room - (heights.find((rest) => rest <= room) ?? room);
   return [{ ...block(layout.header), alternative: sentences([title], t) }, ...body];
 }
 
@@ -82,11 +87,11 @@ export function sequenceWarnings(scenes: Scene[]): PictureProblem[] {
 }
 
 /** The HTML of a poster's diagram. It is not scaled to fit, but scrolls below its header as the figure does. */
-export function sequencePoster(scene: Scene, figure: FigureOptions): string {
+export function sequencePoster(scene: Scene, figure: FigureOptions, height: number): string {
   const whole = wholeSequence(scene, figure);
   const widths = figure.compare ? { compared: COMPARED_WIDTH } : POSTER_WIDTHS;
   const layouts = Object.entries(widths).map(([name, width]) => {
-    const [header, ...body] = partsOf(whole, width, scene);
+    const [header, ...body] = partsOf(whole, width, scene, height);
     const rows = body.length > 0 ? `<span><span>${body.map((part) => svgOf(part)).join('')}</span></span>` : '';
     return `<span class="raft-${name}">${svgOf(header)}${rows}</span>`;
   });

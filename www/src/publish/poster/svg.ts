@@ -18,7 +18,9 @@ const withoutLayer = (mark: Mark): Mark => ({
 
 /** The same mark without `dominant-baseline` and `paint-order`, which not every program that imports SVG knows. */
 function simplified(mark: Mark, font: string): Mark[] {
-  const [, , , , x, y] = mark.matrix;
+  const [scale, , , , x, y] = mark.matrix;
+  if (scale !== 1)
+    return [mark.kind === 'text' ? { ...mark, font, y: mark.y + 0.35 * mark.size, baseline: 'alphabetic' } : mark];
   if (mark.kind === 'path') {
     const move = (_: string, command: string, a: string, b: string) =>
       `${command}${tenths(Number(a) + x)} ${tenths(Number(b) + y)}`;
@@ -30,7 +32,7 @@ function simplified(mark: Mark, font: string): Mark[] {
   return [...(mark.stroke ? [{ ...text, fill: null }] : []), { ...text, stroke: null }];
 }
 
-/** Marks may only have been moved, and their text is centred on its y. */
+/** Marks may only have been moved or scaled, and their text is centred on its y. */
 export function svgOf({ width, height, marks, alternative }: Block, font = FONT, background = LIGHT.surface): string {
   const drawing = { width, height, background, marks: marks.flatMap((mark) => simplified(withoutLayer(mark), font)) };
   const shared = { 'font-family': font, 'font-size': '11', 'font-weight': '400', 'text-anchor': 'middle' };

@@ -1,14 +1,13 @@
 // The targets of a poster that takes taps. They keep a tap as the focus, which needs no script; element/early-tap.ts reads it.
 
-import { MIN_DISTANCE, type Point } from '../../panels/stage/geometry/geometry.js';
-import { type Mark, n, path } from '../../ui/graphics/marks.js';
-import { at } from './ring/ring-part.js';
+import { MIN_DISTANCE } from '../../panels/stage/geometry/geometry.js';
+import { type Mark, type Matrix, n, path } from '../../ui/graphics/marks.js';
 
 /** It draws nothing, and is moved with the marks of its server. */
 type Target = Mark & { server: number; radius: number };
 
-export const tapTarget = (server: number, center: Point, radius: number): Target => ({
-  ...path('', { matrix: at(center) }),
+export const tapTarget = (server: number, matrix: Matrix, radius: number): Target => ({
+  ...path('', { matrix }),
   server,
   radius: Math.min(radius + 8, MIN_DISTANCE / 2),
 });

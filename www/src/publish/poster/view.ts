@@ -14,18 +14,12 @@ export interface Scene {
   highlight: Highlight;
   t: CoreStrings;
   story: Story | null;
-  /** A poster has the height of its figure, whereas a picture can grow. */
-  isPoster?: boolean;
-  /** It leaves out the columns that its figure does. `sizeOf` leaves this unset, so that the height does not depend on it. */
-  inPost?: boolean;
   /** A poster whose servers can be tapped while its figure loads. */
   takesTaps?: boolean;
-  /** What a poster's ring leaves free, as its figure does. */
-  room?: { servers: number[]; table: number };
-  /** The height that the logs and their key can fill without making the poster or the picture larger. */
-  logsHeight?: number | undefined;
-  /** For the site's first page: the ring is laid out as on a stage of this height, and has no terms. */
-  stageHeight?: number;
+  /** Only a poster has this: what its figure leaves free for the voter table, and for the logs of servers that a reader can add. */
+  room?: { table: number; rows: number };
+  /** The site's first page leaves out terms and the names of messages. */
+  isUntaught?: boolean;
   /** The sequence diagram, if it has been read already. A picture is laid out several times. */
   sequence?: Sequence;
 }

@@ -3,15 +3,13 @@
 import { drawingHost } from '../../element/looks/figure-frame.js';
 import { can } from '../../engine/run.js';
 import { type FigureOptions, type ViewName, viewsIn } from '../../model/figure/figure.js';
-import { minimumSize } from '../../panels/stage/geometry/geometry.js';
 import type { PictureProblem, Substitute } from '../picture/picture-problems.js';
 import { type Block, centred, column, EMPTY, isDrawn } from './blocks.js';
 import { drawRequests, requestsOf } from './clients.js';
 import { drawDiagram } from './diagram.js';
 import { drawReason } from './drawings.js';
 import { drawIndexes } from './logs/indexes.js';
-import { fixedColumns } from './logs/log-tail.js';
-import { drawLogs, extraHeightOfLogs, FIGURE_INSET } from './logs/logs.js';
+import { drawLogs, drawPosterLogs } from './logs/logs.js';
 import { drawRing } from './ring/ring.js';
 import { drawSequence, hasSequence } from './sequence.js';
 import { statusOf } from './status.js';
@@ -24,8 +22,10 @@ export const WIDTH_ALONE = 400;
 export const GAP = 10;
 
 const STATUS_HEIGHT = 18;
-/** No baked figure limits its ring to less. */
-const MAX_RING_BESIDE = 460;
+/** The widths of a figure's views: in a column of 680 px, beside each other and alone, and on a phone. */
+const [BESIDE, ALONE, STACKED] = [319, 650, 314];
+/** That of each of two compared runs. */
+const COMPARED = 313;
 
 const DRAWN_VIEWS: ViewName[] = ['ring', 'logs', 'diagram', 'sequence', 'caption'];
 
@@ -35,11 +35,11 @@ type Painter = (width: number, height?: number) => Block;
 export interface View extends Block {
   /** Its place in a poster, which has at most two: `ring` is the first and larger one. */
   name: 'ring' | 'logs';
-  /** The same view for a narrow figure, where it is below the ring. */
+  /** The same view for a narrow figure, where the views are stacked. */
   stacked?: Block | undefined;
 }
 
-function contentOf({ run }: Scene, figure: FigureOptions) {
+function contentOf({ run, room }: Scene, figure: FigureOptions) {
   const views = viewsIn(figure.show).filter((view) => view !== 'caption');
   const hasDiagram = views.includes('diagram') && can(run, 'events');
   const hasHistory = views.includes('history');
@@ -47,7 +47,8 @@ function contentOf({ run }: Scene, figure: FigureOptions) {
   const isOther =
     views.length > 0 && !views.includes('ring') && !views.includes('logs') && !hasDiagram && !hasSequence(figure);
   const hasRing = isOther || views.includes('ring');
-  const hasEntries = run.frame().servers.some(({ lastIndex }) => lastIndex > 0);
+  // A poster keeps the place of its figure's logs while they are empty.
+  const hasEntries = (room && hasRing && !isOther) || run.frame().servers.some(({ lastIndex }) => lastIndex > 0);
   const hasLogs = (isOther || views.includes('logs')) && (hasEntries || !(hasRing || hasDiagram));
   return { hasRing, hasLogs, hasDiagram, hasHistory, isOther };
 }
@@ -77,18 +78,20 @@ export function paintersOf(
   const hasBegun = run.frame().header.timeMs > (story?.given?.timeMs ?? 0);
   const side: Painter = (width, height) => {
     const below = [
-      hasLogs ? drawIndexes(scene, width) : EMPTY,
-      hasLogs || hasHistory ? drawRequests(scene, width, hasHistory) : EMPTY,
+      hasLogs && !scene.room ? drawIndexes(scene, width) : EMPTY,
+      // The ring of a poster has the clients.
+      (hasLogs && !(scene.room && hasRing)) || hasHistory ? drawRequests(scene, width, hasHistory) : EMPTY,
       drawingHost(show) ? drawReason(scene, width) : EMPTY,
     ].filter(isDrawn);
-    const logsHeight = height && below.reduce((rest, block) => rest - GAP - block.height, height);
-    const logs = hasLogs
-      ? drawLogs({ ...scene, logsHeight }, width, !hasRing, typeof figure.allow === 'string')
-      : EMPTY;
+    const rest = below.reduce((px, block) => px - GAP - block.height, height ?? 0);
+    const draw = scene.room ? drawPosterLogs : drawLogs;
+    const logs = hasLogs ? draw(scene, width, !hasRing, rest) : EMPTY;
     return centred(column([logs, ...below], GAP), width);
   };
-  const ring: Painter = (width) =>
-    column([drawRing(scene, width), hasLogs || hasHistory ? EMPTY : drawRequests(scene, width, false)], 4);
+  const ring: Painter = (width, height) =>
+    scene.room
+      ? drawRing(scene, width, height)
+      : column([drawRing(scene, width), hasLogs || hasHistory ? EMPTY : drawRequests(scene, width, false)], 4);
   return {
     ring: hasRing ? [ring] : [],
     side: hasLogs || isDrawn(side(WIDTH)) ? [side] : [],
@@ -97,43 +100,29 @@ export function paintersOf(
   };
 }
 
-export function viewsOf(scene: Scene, figure: FigureOptions): View[] {
-  const { ring, side, diagram } = paintersOf({ ...scene, isPoster: true }, figure);
-  const isSplit = figure.compare || (ring.length > 0 && side.length + diagram.length > 0);
-  const width = isSplit ? WIDTH : WIDTH_ALONE;
-  const draw = (painters: Painter[], room: number, height?: number) =>
+/** The heights that a baked figure reserves for its views. */
+export type ViewHeights = Record<'ring' | 'logs' | 'sequence', number>;
+
+/** Each view is drawn in the size that it has in the figure, so that nothing moves when the figure takes over. */
+export function viewsOf(scene: Scene, figure: FigureOptions, heights: ViewHeights): View[] {
+  const { ring, side, diagram } = paintersOf(scene, figure);
+  const shown = viewsIn(figure.show);
+  const isPair = ring.length > 0 && side.length + diagram.length > 0;
+  const status = !figure.compare && statusOf(scene, figure).length > 0 ? STATUS_HEIGHT : 0;
+  const tallest = Math.max(...(['ring', 'logs'] as const).map((name) => (shown.includes(name) ? heights[name] : 0)));
+  const draw = (painters: Painter[], width: number, height: number) =>
     column(
-      painters.map((paint) => paint(room, height)),
+      painters.map((paint) => paint(width, height)),
       GAP,
     );
-  // What has the figure's layout is drawn at the figure's width, so that it is not scaled.
-  const exact = isSplit ? WIDTH - FIGURE_INSET : width;
-  const drawSide = (logsHeight?: number) =>
-    draw([...side, ...diagram], fixedColumns({ ...scene, logsHeight }, exact) ? exact : width, logsHeight);
-  const [logs = drawSide(), stacked] = heightsOfLogs(scene, figure).map(drawSide);
-  const views: View[] = [
-    { ...draw(ring, exact), name: 'ring' },
-    { ...logs, name: 'logs', stacked },
-  ];
-  return views.filter(isDrawn);
-}
-
-/** What size.ts reserves for the logs: beside the ring, if there is one, and below it. None if they share their view. */
-function heightsOfLogs(scene: Scene, figure: FigureOptions): number[] {
-  const { hasRing, hasLogs, hasDiagram } = contentOf(scene, figure);
-  if (!hasLogs || hasDiagram || figure.compare || !scene.room) return [];
-  const { servers, table } = scene.room;
-  const own = heightOfRows(servers.length) + heightBelowLogs({ ...scene, inPost: false });
-  const ring = Math.min(MAX_RING_BESIDE, minimumSize(servers.length).height + table);
-  const status = statusOf(scene, figure).length > 0 ? STATUS_HEIGHT : 0;
-  return hasRing ? [Math.max(own, ring) - status, own - (status * own) / (own + ring)] : [own - status];
-}
-
-/** The height of a baked figure's logs, with one line for each server. */
-export const heightOfRows = (servers: number): number => 30 + Math.min(26 * servers, 50 + 16 * servers);
-
-/** The room that the table of indexes and the clients' requests take, and the logs beyond one line for each server. */
-export function heightBelowLogs(scene: Scene): number {
-  const blocks = [drawIndexes(scene, WIDTH), drawRequests(scene, WIDTH, false)].filter(isDrawn);
-  return Math.ceil(blocks.reduce((sum, { height }) => sum + GAP + height, extraHeightOfLogs(scene, WIDTH)));
+  const viewOf = (name: View['name'], painters: Painter[]): View => {
+    const own = heights[name];
+    if (figure.compare) return { ...draw(painters, COMPARED, own), name };
+    const sharesView = name === 'logs' && diagram.length > 0;
+    if (sharesView) return { ...draw(painters, isPair ? WIDTH : WIDTH_ALONE, own), name };
+    const share = isPair ? own / (heights.ring + heights.logs) : 1;
+    const stacked = draw(painters, STACKED, own - status * share);
+    return { ...draw(painters, isPair ? BESIDE : ALONE, Math.max(own, tallest) - status), name, stacked };
+  };
+  return [viewOf('ring', ring), viewOf('logs', [...side, ...diagram])].filter(isDrawn);
 }

@@ -2,7 +2,7 @@
 
 /** Widths in em. They are those of a wide font, so text never needs more room than it gets. */
 const WIDTHS: readonly (readonly [RegExp, number])[] = [
-  [/[ iljIJ.,:;'|·]/, 0.31],
+  [/[ iljIJ.,:;'’|·]/, 0.31],
   [/[ftr()!/[\]-]/, 0.4],
   [/[mMW%@]/, 0.98],
   [/[w=+<>#−&~^]/, 0.84],

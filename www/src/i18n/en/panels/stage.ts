@@ -33,6 +33,8 @@ export const cluster = {
     new: (granted: number, voters: number): string => `new ${granted} of ${voters}`,
   },
   /** `null` stands for all servers. */
+  /** Commands that are only labels, in a server's state. */
+  applied: (labels: string[]): string => `applied ${labels.join(', ')}`,
   stateOf: (servers: string | null, values: string) => `${servers ?? 'All servers'}: ${values}`,
   writingSnapshot: (percent: number): string => `writing snapshot ${percent}%`,
   receivingSnapshot: (percent: number): string => `snapshot ${percent}%`,

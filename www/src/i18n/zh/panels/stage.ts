@@ -30,6 +30,7 @@ export const cluster: typeof english = {
     old: (granted, voters) => `旧配置 ${granted}/${voters} 票`,
     new: (granted, voters) => `新配置 ${granted}/${voters} 票`,
   },
+  applied: (labels) => `已应用 ${labels.join('、')}`,
   stateOf: (servers, values) => `${servers ?? '所有节点'}：${values}`,
   writingSnapshot: (percent) => `写快照 ${percent}%`,
   receivingSnapshot: (percent) => `接收快照 ${percent}%`,

@@ -1,8 +1,8 @@
 // Which indexes of long logs get a column of their own. The others are folded. This needs no DOM.
 
+import { shortened } from '../../../util/shorten.js';
 import { contains, type Span } from '../axis.js';
 import { textPx } from '../columns.js';
-import { shortened } from '../labels.js';
 
 /** One index with its entries, or a fold of one or more indexes. */
 export interface Column extends Span {

@@ -1,7 +1,6 @@
 // The possible positions of a server's caption. The role goes next to the server, and each detail next to the role.
 
 import { type Geometry, lineHeight, serverPosition } from '../geometry/geometry.js';
-import { distance } from '../geometry/walls.js';
 import { type Box, IMPORTANCE, type Label, type Placement, type Spot } from './placement.js';
 import { besideServer, type Measure, onStage, sizeOf } from './spots.js';
 
@@ -38,15 +37,9 @@ export function layOutCaption(
     yield* besideServer(place, size, geometry);
   }
 
-  function* partSpots(
-    { texts, isBold, importance }: CaptionPart,
-    i: number,
-    placed: Placement,
-  ): Generator<Spot | null> {
+  function* partSpots({ texts, isBold }: CaptionPart, i: number, placed: Placement): Generator<Spot | null> {
     const [head, ...earlier] = [roleKey, ...keys.slice(0, i)].flatMap((key) => placed.get(key)?.spot[0] ?? []);
-    // An extra detail would mislead without those before it.
-    const isExtra = importance === IMPORTANCE.extra;
-    if (!head || (isExtra && earlier.length < i)) return;
+    if (!head) return;
     const last = earlier.at(-1) ?? head;
     const away = head.y < place.y ? -1 : 1;
     for (const text of texts) {
@@ -58,13 +51,6 @@ export function layOutCaption(
         const box = boxOf(side > 0 ? `· ${text}` : `${text} ·`, isBold);
         return [{ ...box, x: x + (side * (width + box.width)) / 2, y }];
       };
-      if (isExtra) {
-        // A long row could be mistaken for a neighbour's caption.
-        const others = [...geometry.places.values()];
-        const isOwn = ([box]: Spot) => others.every((other) => distance(box, other) >= distance(box, place));
-        for (const spot of [stacked(head), inLine(last, 1)]) yield isOwn(spot) ? spot : null;
-        return;
-      }
       if (lines === 1) yield inLine(last, 1);
       yield stacked(head);
       yield* [stacked(last), stacked(head, 1), stacked(head, -1)];

@@ -1,11 +1,11 @@
 // Generates the candidate positions of labels.
 
+import type { Measure } from '../../../ui/graphics/measure.js';
 import { type Geometry, lineHeight, type Point, type ServerPosition, serverPosition } from '../geometry/geometry.js';
 import { between, distance } from '../geometry/walls.js';
 import type { Box, Size, Spot } from './placement.js';
 
-/** The width of a text in pixels. */
-export type Measure = (text: string, size: number, isBold?: boolean) => number;
+export type { Measure };
 
 /** The size of the smallest text on the stage. */
 export const MIN_FONT = 11;
@@ -74,7 +74,7 @@ export function* termSpots(
   const [top] = geometry.places.values();
   yield [{ ...size, x: place.x + out * (reach + size.width / 2), y: place.y - (place === top ? 5 : 0) }];
   yield [onStage({ ...size, x: place.x + out * 24, y: place.y + away * (reach + size.height / 2) }, geometry)];
-  yield* around(place, [reach], size, away, geometry);
+  yield* around(place, [reach, reach + 10, reach + 22], size, away, geometry);
 }
 
 /** Spots around a server, starting on the outside of the ring. */

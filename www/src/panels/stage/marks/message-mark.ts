@@ -130,7 +130,7 @@ export function bodyPath(shape: Look['shape'], s: number, width = s * 2.9): stri
   }
 }
 
-function signPath(look: Look, message: { success: number }, s: number): string {
+export function signPath(look: Look, message: { success: number }, s: number): string {
   if (look.sign) return SIGNS[look.sign](s);
   if (look.shape === 'reply') return message.success === 0 ? cross(s * 0.36) : tick(s * 0.42);
   if (look.shape === 'diamond') return `M${-s * 0.4} ${-s * 0.22}L0 ${s * 0.42}L${s * 0.4} ${-s * 0.22}`;

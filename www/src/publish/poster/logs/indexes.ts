@@ -4,18 +4,19 @@ import { serverNames } from '../../../i18n/named.js';
 import { type Detail, reveals } from '../../../model/figure/highlight.js';
 import { appearance, type FrameServer, isSpare } from '../../../model/index.js';
 import { indexFacts } from '../../../panels/drawings/indexes.js';
+import { commitsOf } from '../../../panels/logs/commits.js';
 import { fittedNames } from '../../../ui/graphics/names.js';
 import { sentences } from '../alternative.js';
 import { type Block, column, EMPTY, framed, padded, paragraph, row } from '../blocks.js';
 import { LIGHT } from '../colours.js';
 import { BOLD, QUIET, type Scene } from '../view.js';
-import { historyOf } from './log-content.js';
+import { historyOf } from './logs.js';
 
 const GAP = 12;
 
 export function drawIndexes(scene: Scene, width: number): Block {
   const { run, t, highlight } = scene;
-  const { commits } = historyOf(scene);
+  const commits = commitsOf(historyOf(scene), scene.story?.given, reveals(highlight, 'commit'));
   const frame = run.frame();
   const servers = frame.servers.filter((server) => !isSpare(server));
   const progressOf = ({ id }: FrameServer) => indexFacts(run, {})?.followers.find(({ server }) => server === id);

@@ -5,23 +5,22 @@ import { targetsOf } from '../../../model/figure/highlight.js';
 import { type Geometry, type Point, serverPosition } from '../../../panels/stage/geometry/geometry.js';
 import { APART, alongLink, linkPath, tip } from '../../../panels/stage/geometry/link-path.js';
 import { between, distance } from '../../../panels/stage/geometry/walls.js';
-import { type Box, IMPORTANCE } from '../../../panels/stage/labels/placement.js';
-import { alongWalls, MIN_FONT, sizeOf } from '../../../panels/stage/labels/spots.js';
 import { unlinkedServers } from '../../../ui/describe-server.js';
 import { n, type PathMark, path } from '../../../ui/graphics/marks.js';
-import { measure } from '../../../ui/graphics/text.js';
 import { LIGHT } from '../colours.js';
 import type { Scene } from '../view.js';
-import { at, line, type Part, textIn } from './ring-part.js';
 
 const CUT = { stroke: LIGHT.danger, strokeOpacity: 0.5, dash: [3, 4] };
 const CROSS = { stroke: LIGHT.danger, strokeWidth: 2, cap: 'round' } as const;
 
+export const line = (a: Point, b: Point): string =>
+  `M${Math.round(a.x)} ${Math.round(a.y)}L${Math.round(b.x)} ${Math.round(b.y)}`;
+
 const cross = ({ x, y }: Point): string => `M${n(x - 4)} ${n(y - 4)}l8 8m0 -8l-8 8`;
 
-export function links({ run, t, highlight }: Scene, geometry: Geometry, membership: ClusterMembership): Part {
+export function links({ run, highlight }: Scene, geometry: Geometry, membership: ClusterMembership): PathMark[] {
   const frame = run.frame();
-  const { walls, label: named, places, lines, groups } = geometry;
+  const { walls, places, lines, groups } = geometry;
   const [whole, cut, crosses] = [[], [], []] as [string[], string[], string[]];
   const oneWay: PathMark[] = [];
   const unlinked = unlinkedServers(frame, membership);
@@ -42,18 +41,14 @@ export function links({ run, t, highlight }: Scene, geometry: Geometry, membersh
   const meant = targetsOf(highlight, 'link')
     .filter(({ a, b }) => places.has(a) && places.has(b))
     .map(({ a, b }) => line(serverPosition(geometry, a), serverPosition(geometry, b)));
-  const marks = [
+  return [
     path(meant.join(''), { stroke: LIGHT.accent, strokeWidth: 7, strokeOpacity: 0.35 }),
-    path(whole.join(''), { stroke: LIGHT.line, strokeWidth: 1.5 }),
+    path(whole.join(''), { stroke: LIGHT['line-strong'], strokeOpacity: 0.35 }),
     path(cut.join(''), CUT),
     path(crosses.join(''), CROSS),
     ...oneWay,
-    path(walls.map(([a, b]) => line(a, b)).join(''), { stroke: LIGHT.danger, strokeWidth: 1.5, dash: [6, 5] }),
+    path(walls.map(([a, b]) => line(a, b)).join(''), { stroke: LIGHT.danger, strokeWidth: 2, dash: [7, 5] }),
   ].filter(({ d }) => d);
-  if (!named) return { marks, labels: [] };
-  const spots = () => alongWalls(named, sizeOf(measure, t.cluster.wall, MIN_FONT), geometry);
-  const draw = (spot: Box) => textIn(t.cluster.wall, spot, { fill: LIGHT.danger });
-  return { marks, labels: [{ key: 'wall', importance: IMPORTANCE.detail, spots, draw }] };
 }
 
 /** One direction of a link that is cut one way. */
@@ -62,7 +57,7 @@ function direction(from: Point, to: Point, isCut: boolean, { radius }: Geometry)
   const head = alongLink(from, to, APART, Math.min(0.78, 1 - (radius + 4) / distance(from, to)));
   return [
     path(linkPath(from, to, APART, false), isCut ? CUT : look),
-    path(tip(from, to), { ...look, matrix: at(head) }),
+    path(tip(from, to), { ...look, matrix: [1, 0, 0, 1, head.x, head.y] }),
     path(isCut ? cross(alongLink(from, to, APART, 0.5)) : '', CROSS),
   ];
 }

@@ -9,9 +9,9 @@ import { pictureOf } from '../../picture/picture.js';
 import { LIGHT } from '../colours.js';
 
 const SPLIT = 'elect S1; partition S1 S3 | S2 S4 S5; elect S4';
-const WALL = '[stroke-dasharray="6 5"]';
+const WALL = '[stroke-dasharray="7 5"]';
 const CUT = '[stroke-dasharray="3 4"]';
-const INTACT = `[stroke="${LIGHT.line}"]`;
+const INTACT = `[stroke="${LIGHT['line-strong']}"][stroke-opacity="0.35"]`;
 
 describe.each(['picture', 'poster'])('in a %s', (kind) => {
   async function draw(text: string, show = 'ring') {
@@ -38,13 +38,13 @@ describe.each(['picture', 'poster'])('in a %s', (kind) => {
 
   test('a one-way cut has no wall, and shows the direction that works', async () => {
     const { lines, alternative } = await draw('elect S1; cut S2 -> S1');
-    expect([WALL, CUT, `[stroke="${LIGHT['line-strong']}"]`].map(lines)).toEqual([0, 1, 1]);
+    expect([WALL, CUT, `[stroke="${LIGHT['line-strong']}"][stroke-width="1.5"]`].map(lines)).toEqual([0, 1, 1]);
     expect(alternative).toContain('Cut links: S2 → S1.');
   });
 
   test.each(['ring', 'logs'])('the view "%s" tells two leaders apart', async (show) => {
     const { texts, alternative } = await draw(SPLIT, show);
-    expect(texts).toEqual(expect.arrayContaining(['Old leader', 'Leader']));
+    expect(texts.map((text) => text.split(',')[0])).toEqual(expect.arrayContaining(['Old leader', 'Leader']));
     expect(alternative).toMatch(/S1[^.]*old leader/);
     expect(alternative).not.toMatch(/S4[^.]*old leader/);
   });

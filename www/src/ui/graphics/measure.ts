@@ -1,4 +1,8 @@
-import type { Measure } from './spots.js';
+import { shortened } from '../../util/shorten.js';
+import { measure } from './text.js';
+
+/** The width of a text in pixels. */
+export type Measure = (text: string, size: number, isBold?: boolean) => number;
 
 /** The cache of text widths is cleared when it grows beyond this size. */
 const MAX_CACHED = 2000;
@@ -22,4 +26,17 @@ export function measureIn(element: Element): Measure {
     }
     return width;
   };
+}
+
+/** A post measures as its poster does. If the page sets `--raft-font`, a text gets more room where that font needs it. */
+export function measureInPost(element: Element): Measure {
+  if (getComputedStyle(element).fontFamily.startsWith('system-ui, sans-serif')) return measure;
+  const inFont = measureIn(element);
+  return (...text) => Math.max(measure(...text), inFont(...text));
+}
+
+/** A text, or as much of it as fits, with "…". */
+export function cutTo(text: string, px: number, size: number, widthOf: Measure): string {
+  const fits = (part: string) => widthOf(part, size) <= px;
+  return fits(text) ? text : (shortened(text, fits) ?? '…');
 }

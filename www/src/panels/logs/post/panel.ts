@@ -1,0 +1,286 @@
+// The logs of a figure in a post: keeps their layout, and lets the reader scroll to the columns that are out of view.
+
+import { html, nothing, render, type TemplateResult } from 'lit';
+import type { Run } from '../../../engine/run.js';
+import type { CoreStrings } from '../../../i18n/index.js';
+import { drawnServers, readMembership } from '../../../model/cluster/membership.js';
+import { reveals } from '../../../model/figure/highlight.js';
+import { endOf, type Story } from '../../../model/figure/story.js';
+import { type Measure, measureInPost } from '../../../ui/graphics/measure.js';
+import type { PanelContext, RunPanel } from '../../../ui/panel.js';
+import { dispatch } from '../../../ui/view.js';
+import { hasModifier, isComposing } from '../../../util/key-event.js';
+import { contains, isDense, type Span } from '../axis.js';
+import { indexOfCell, type Place, placeAfterKey } from '../keys.js';
+import { LogHistory } from '../log-history.js';
+import { logsKey } from '../read.js';
+import { placeLegend } from './legend.js';
+import {
+  firstUpTo,
+  LEGEND_LINE_PX,
+  type LogsLayout,
+  layOutLogs,
+  windowAt,
+  windowFor,
+  windowFrom,
+  withColumns,
+} from './plan.js';
+import { type DrawnLogs, endOfLogs, logsAt } from './step.js';
+import {
+  addEntries,
+  contextAt,
+  readStoryLogs,
+  type StepContext,
+  type StoryColumn,
+  type StoryLogs,
+  standingMarks,
+  wantedIndexes,
+} from './story.js';
+import { legendItem, tableOf } from './table.js';
+
+/** How far the logs are scrolled for each column. */
+const SCROLL_PX = 40;
+
+export const mount = (context: PanelContext<CoreStrings>): RunPanel => new PostLogs(context);
+
+class PostLogs implements RunPanel {
+  readonly #context: PanelContext<CoreStrings>;
+  readonly #resize = new ResizeObserver(() => this.#remeasure());
+  #size: { width: number; height: number; measure: Measure } | undefined;
+  #history: { run: Run; of: unknown; history: LogHistory } | undefined;
+  #read: { inputs: unknown[]; logs: StoryLogs } | undefined;
+  #planned: { inputs: unknown[]; layout: LogsLayout } | undefined;
+  /** What is drawn, and all that it depends on. */
+  #shown: { inputs: unknown[]; layout: LogsLayout; logs: DrawnLogs; span: Span; end: number } | undefined;
+  /** The first index, once the reader has chosen it. That lasts until the next caption, move or highlight. */
+  #chosen: { first: number; at: unknown[] } | undefined;
+  #moment: unknown[] = [];
+  #focus: Place | null = null;
+  #hover: Place | null = null;
+  #wantsFocus = false;
+  #showsLegend = false;
+
+  constructor(context: PanelContext<CoreStrings>) {
+    this.#context = context;
+    context.root.classList.add('post-logs');
+    this.#resize.observe(context.root);
+    document.fonts.addEventListener('loadingdone', this.#remeasure);
+  }
+
+  readonly #remeasure = (): void => {
+    this.#size = undefined;
+    this.#context.invalidate();
+  };
+
+  readonly figure = (): Element | null => (this.#shown ? this.#context.root : null);
+
+  readonly dispose = (): void => {
+    this.#resize.disconnect();
+    document.fonts.removeEventListener('loadingdone', this.#remeasure);
+  };
+
+  readonly update = (run: Run): void => {
+    const { store, root, t } = this.#context;
+    const frame = run.frame();
+    const { highlight } = store.state;
+    const context = contextAt(store.story, frame.header, highlight, t);
+    const { given, caption, since } = context;
+    const key = logsKey(frame);
+    this.#size ??= sizeOf(root);
+    if (!this.#size) return;
+    if (run !== this.#history?.run || given !== this.#history.of)
+      this.#history = { run, of: given, history: new LogHistory(run, given?.events) };
+    const { history } = this.#history;
+    this.#moment = [run, caption, store.moves?.count, highlight];
+    if (this.#chosen && !isSame(this.#chosen.at, this.#moment)) this.#chosen = undefined;
+    const first = this.#chosen?.first;
+    const inputs = [...this.#moment, key, since, history.update(), store.story, this.#size, first, this.#focus];
+    if (!this.#shown || !isSame(inputs, this.#shown.inputs)) {
+      const layout = this.#layOut(run, context);
+      const wanted = wantedIndexes(run, context);
+      const end = endOfLogs(layout, wanted);
+      const held = this.#focus && this.#hasFocus() ? [this.#focus.index] : [];
+      const span =
+        first === undefined
+          ? windowAt(layout, store.moves?.count ? Infinity : frame.header.step, [...held, ...wanted], end)
+          : windowFrom(layout, first, end);
+      this.#shown = { inputs, layout, span, end, logs: logsAt(layout, run, history, context, span) };
+      this.#draw();
+    }
+  };
+
+  /** The layout of the author's story. A reader's moves, and steps beyond the story, only add columns to it. */
+  #layOut(run: Run, context: StepContext): LogsLayout {
+    const { store, root } = this.#context;
+    const frame = run.frame();
+    const known = store.playback?.known;
+    // A run that plays plainly, or on a new branch, may not have the story's steps.
+    const isRecorded = (story: Story) =>
+      story.branch === frame.header.branch && endOf(story).step <= frame.header.headStep;
+    const story = !store.moves?.count && known && isRecorded(known) ? known : null;
+    const names = frame.servers.map(({ id }) => context.t.serverName(id)).join();
+    const source = [run, story, standingMarks(run, story, context.highlight).join(), names];
+    if (!this.#read || !(store.moves?.count || isSame(source, this.#read.inputs)))
+      this.#read = { inputs: source, logs: readStoryLogs(run, story, context) };
+    const { logs } = this.#read;
+    const { measure, ...size } = this.#size as NonNullable<ReturnType<typeof sizeOf>>;
+    const drawn = store.moves?.changesMembership ? frame.servers : drawnServers(frame, readMembership(run));
+    const rows = Math.max(logs.rows, drawn.length);
+    const showsRoles = !root.closest('.figure')?.querySelector('[data-view="ring"]:not([hidden])');
+    const inputs = [logs, this.#size, rows, showsRoles];
+    if (!this.#planned || !isSame(inputs, this.#planned.inputs))
+      this.#planned = { inputs, layout: layOutLogs(logs, { ...size, rows, showsRoles }, measure) };
+    const { layout } = this.#planned;
+    if (frame.servers.every(({ lastIndex }) => lastIndex < logs.first || layout.columns.has(lastIndex))) return layout;
+    const added = new Map<number, StoryColumn>();
+    addEntries(added, run, context);
+    this.#planned.layout = withColumns(layout, added);
+    return this.#planned.layout;
+  }
+
+  #draw(): void {
+    if (!this.#shown) return;
+    const { store, root, t } = this.#context;
+    const { layout, logs, span, end } = this.#shown;
+    const { rows, rowPx, legendLines, width, story } = layout;
+    const hadFocus = this.#hasFocus();
+    root.part.toggle('dense-logs', isDense(logs.state));
+    root.style.setProperty('--rows', String(rows));
+    const { items, more } = placeLegend(logs.legend, layout, legendLines);
+    const toggle = () => this.#showLegend(!this.#showsLegend);
+    const heading = more
+      ? html`<button type="button" class="log-heading" aria-expanded=${this.#showsLegend} title=${t.logs.postKey.show} @click=${toggle} @blur=${() => this.#showLegend(false)}>${t.logs.title}</button>`
+      : html`<span class="log-heading">${t.logs.title}</span>`;
+    const at = ({ x, line }: { x: number; line: number }) => `left: ${x}px; top: ${line * LEGEND_LINE_PX}px`;
+    const highlightsCommit = reveals(store.state.highlight, 'commit');
+    const travelPx = (firstUpTo(layout, end, end) - story.first) * SCROLL_PX;
+    render(
+      html`<div .style=${`--log-row: ${rowPx}px; --legend: ${legendLines * LEGEND_LINE_PX}px`} @pointerleave=${this.#onPointer} @keydown=${this.#onKey} @click=${this.#onClick}>
+        <div class="log-scroller" @scroll=${this.#onScroll}>
+          <div .style=${`inline-size: ${width + travelPx}px`}>
+            <div class="log-stage" .style=${`inline-size: ${width}px`} @pointermove=${this.#onPointer} @focusin=${this.#onFocus} @focusout=${() => queueMicrotask(() => this.#draw())}>
+              ${tableOf({ t, layout, logs, end, stop: this.#stop(), highlightsCommit, heading })}
+            </div>
+          </div>
+        </div>
+        <p class="log-legend">${items.map((item) => legendItem(item, at(item)))}${more && html`<span class="log-more" aria-hidden="true" title=${t.logs.postKey.show} .style=${at(more)} @mousedown=${(event: Event) => event.preventDefault()} @click=${toggle}>…</span>`}</p>
+        ${more && this.#showsLegend ? html`<p class="whole-legend" @click=${toggle}>${logs.legend.map((item) => legendItem(item))}</p>` : nothing}
+        ${this.#detail(this.#hover ?? (hadFocus ? this.#focus : null))}
+      </div>`,
+      root,
+    );
+    const scroller = root.querySelector('.log-scroller') as Element;
+    if (this.#firstAt(scroller) !== span.first) scroller.scrollLeft = (span.first - story.first) * SCROLL_PX;
+    // Drawing may have given the focused cell another index.
+    if (this.#wantsFocus || hadFocus)
+      root.querySelector<HTMLElement>('td[tabindex="0"]')?.focus({ preventScroll: true });
+    this.#wantsFocus = false;
+  }
+
+  #showLegend(isShown: boolean): void {
+    if (isShown === this.#showsLegend) return;
+    this.#showsLegend = isShown;
+    if (isShown) this.#context.root.querySelector<HTMLElement>('button.log-heading')?.focus({ preventScroll: true });
+    queueMicrotask(() => this.#draw());
+  }
+
+  /** Everything about a cell, in words. */
+  #detail(at: Place | null): TemplateResult | typeof nothing {
+    const { t } = this.#context;
+    const logs = this.#shown?.logs;
+    const cells = logs?.rows.find(({ row }) => row.id === at?.server)?.cells;
+    const cell = at && cells?.find(({ cell }) => cell.first <= at.index && at.index <= cell.last)?.cell;
+    if (!logs || !cell) return nothing;
+    return html`<div class="log-detail"><p><b>${t.logs.place(at.server, cell.first, cell.last)}</b> ${t.logs.cell(cell, logs.state.reference)}</p></div>`;
+  }
+
+  /** Where the keyboard comes in: at the cell it was at, or at the end of the newest log. */
+  #stop(): Place {
+    const { rows = [], reference } = this.#shown?.logs.state ?? {};
+    const { first = 1, count = 1 } = this.#shown?.span ?? {};
+    const row = rows.find(({ id }) => id === (this.#focus?.server ?? reference?.id)) ?? rows[0];
+    const index = this.#focus?.index ?? row?.lastIndex ?? 1;
+    return { server: row?.id ?? 1, index: Math.max(first, Math.min(index, first + count - 1)) };
+  }
+
+  #hasFocus(): boolean {
+    return this.#context.root.querySelector('td:focus') !== null;
+  }
+
+  #firstAt(scroller: Element): number {
+    return (this.#shown?.layout.story.first ?? 1) + Math.round(scroller.scrollLeft / SCROLL_PX);
+  }
+
+  #moveTo(first: number): void {
+    this.#chosen = { first, at: this.#moment };
+    this.#hover = null;
+    const { run } = this.#context.store;
+    if (run) this.update(run);
+  }
+
+  readonly #onScroll = ({ target }: Event): void => {
+    const first = this.#firstAt(target as Element);
+    if (first !== this.#shown?.span.first) this.#moveTo(first);
+  };
+
+  readonly #onKey = (event: KeyboardEvent): void => {
+    if (!this.#shown || isComposing(event) || hasModifier(event)) return;
+    if (event.key === 'Escape') this.#showLegend(false);
+    if (!(event.target instanceof HTMLTableCellElement)) return;
+    const { layout, logs, span, end } = this.#shown;
+    const { first } = layout.story;
+    const at = this.#stop();
+    const to = placeAfterKey(event, at, logs.state, { first, last: end + 1, visible: span.count });
+    if (to || event.key === 'Enter') event.preventDefault();
+    if (event.key === 'Enter') dispatch(this.#context.root, 'focus', { kind: 'entry', ...at });
+    if (!to) return;
+    const index = Math.max(first, Math.min(to.index, end));
+    this.#focus = { ...to, index };
+    this.#wantsFocus = true;
+    this.#moveTo(contains(span, index) ? span.first : windowFor(layout, [index], span.first, end).first);
+  };
+
+  readonly #onFocus = ({ target }: Event): void => {
+    const at = indexOfCell(target);
+    const focus = this.#focus;
+    if (!at) return;
+    if (focus?.server !== at.server || focus.index < at.index || focus.index > at.last) this.#focus = at;
+    queueMicrotask(() => this.#draw());
+  };
+
+  readonly #onPointer = ({ type, target }: Event): void => {
+    const at = type === 'pointerleave' ? null : indexOfCell(target);
+    if (at?.server === this.#hover?.server && at?.index === this.#hover?.index) return;
+    this.#hover = at;
+    this.#draw();
+  };
+
+  readonly #onClick = (event: Event): void => {
+    const target = event.target as HTMLElement;
+    const { root } = this.#context;
+    const { side } = target.dataset;
+    const who = target.closest<HTMLElement>('[data-who]')?.dataset.who;
+    const at = indexOfCell(target);
+    // In a figure without controls, any other click toggles playback.
+    if (side || target.closest('button.log-heading, .log-more, .whole-legend')) event.stopPropagation();
+    if (side && this.#shown) {
+      const { layout, span, end } = this.#shown;
+      this.#moveTo(side === 'after' ? span.first + span.count : firstUpTo(layout, span.first - 1, end));
+    } else if (who) dispatch(root, 'select', { kind: 'server', id: Number(who) });
+    else if (at) dispatch(root, 'focus', { kind: 'entry', ...at });
+  };
+}
+
+const isSame = (a: readonly unknown[], b: readonly unknown[]): boolean => a.every((one, i) => one === b[i]);
+
+/** Undefined while it is not displayed. */
+function sizeOf(root: HTMLElement) {
+  const { paddingLeft, paddingRight, paddingTop, paddingBottom } = getComputedStyle(root);
+  const inner = (size: number, ...sides: string[]) =>
+    Math.floor(sides.reduce((rest, side) => rest - (Number.parseFloat(side) || 0), size));
+  const [width, height] = [
+    inner(root.clientWidth, paddingLeft, paddingRight),
+    inner(root.clientHeight, paddingTop, paddingBottom),
+  ];
+  return width > 0 ? { width, height, measure: measureInPost(root) } : undefined;
+}

@@ -1,0 +1,287 @@
+// Lays out the logs of a post, once for its whole story. The figure, its poster and its pictures all use this layout.
+
+import { cutTo, type Measure } from '../../../ui/graphics/measure.js';
+import { fittedNames } from '../../../ui/graphics/names.js';
+import { wrapped } from '../../../ui/graphics/text.js';
+import type { Span } from '../axis.js';
+import { linesOfLabel } from '../labels.js';
+import type { StoryColumn, StoryEntry, StoryLogs } from './story.js';
+
+/** The size of terms, struck commands, indexes and the legend. */
+export const SMALL = 11;
+export const NAME_FONT = 12;
+export const INDEXES_PX = 18;
+export const LEGEND_LINE_PX = 16;
+/** Between two cells, in both directions. */
+export const GAP = 3;
+/** From a cell's edge to its text: the border, and 2 px. */
+export const INSET = 3;
+export const LETTER_PX = 13;
+/** The room for the mark of columns that are left out. */
+export const EDGE_PX = 11;
+/** The room for a role's letter before a name. */
+export const DOT_PX = 19;
+/** In a lower row, nothing fits above a command. */
+export const LOW_ROW_PX = 21;
+
+const MAX_LEGEND_LINES = 3;
+const MIN_ROW_PX = 14;
+const MIN_HEAD_PX = 34;
+/** The part of the width that names may take. */
+const MAX_HEAD = 0.3;
+/** A cell that has only a term. */
+const MIN_COLUMN_PX = 18;
+/** In a picture, a command continues on further lines beyond this width. */
+const MAX_LINE_PX = 210;
+const MAX_LINES = 8;
+/** A poster is scaled to its figure's width. So all widths in one of these ranges are decided as the first, and stretched. */
+const WIDTHS = [
+  [313, 400],
+  [610, 760],
+] as const;
+
+export interface LogsSize {
+  width: number;
+  /** `Infinity` for a picture, which grows. */
+  height: number;
+  /** Without the ring, the rows say what each server is. */
+  showsRoles: boolean;
+  /** The rows to keep free for servers that a reader can add. */
+  rows?: number;
+}
+
+/** How the entries are written. */
+export interface EntryType {
+  font: number;
+  /** The most lines of a command. */
+  lines: number;
+  /** Configurations have their short labels, such as `+S4`. */
+  isShort: boolean;
+  /** In a row without room above its command, a struck command is a tag on the cell's edge. Otherwise it is beside its successor. */
+  hasTags: boolean;
+  /** A line is cut at this width, unless a caption names it. */
+  mostPx: number;
+  rowPx: number;
+  /** Otherwise the term stands beside the command. */
+  isTermAbove: boolean;
+}
+
+type Choice = Partial<Pick<EntryType, 'font' | 'lines' | 'isShort' | 'hasTags'>>;
+
+export interface LogsLayout extends EntryType {
+  story: StoryLogs;
+  measure: Measure;
+  width: number;
+  rows: number;
+  legendLines: number;
+  head: { px: number; names: readonly string[] };
+  /** A role follows its log in words, or precedes the name as a letter. */
+  roles: 'words' | 'letters' | null;
+  /** The width that the columns share, before they are stretched. */
+  roomPx: number;
+  stretch: number;
+  /** The width of each column by its index, before it is stretched. */
+  columns: ReadonlyMap<number, number>;
+  /** No column is narrower. */
+  leastPx: number;
+  /** Whether all columns of the story are in view together. */
+  isWhole: boolean;
+}
+
+/** The height of a row whose text keeps clear of its borders. */
+export const leastRowPx = (font: number, lines: number, isTermAbove: boolean): number =>
+  GAP + 2 * INSET + (isTermAbove ? 9 : 0) + lines * (font + 1) - 1;
+
+/** A row that has room is this much higher than it must be. */
+export const roomyRowPx = (font: number, lines: number): number => leastRowPx(font, lines, true) + 3;
+
+/** The first type in which the whole story fits. If none does, a figure shows a window of the columns, and a picture wraps them. */
+export function layOutLogs(story: StoryLogs, size: LogsSize, measure: Measure): LogsLayout {
+  const { width, height, showsRoles } = size;
+  const isPicture = height === Infinity;
+  const decidedPx = (!isPicture && WIDTHS.find(([least, most]) => least <= width && width <= most)?.[0]) || width;
+  const rows = Math.max(1, story.rows, size.rows ?? 0);
+  const rowPxAbove = (legendLines: number) => Math.floor((height - INDEXES_PX - legendLines * LEGEND_LINE_PX) / rows);
+  const tallest = Math.max(MIN_ROW_PX, rowPxAbove(1));
+  const rolesPx = Math.ceil(Math.max(0, ...[...story.roles].map((role) => measure(role, SMALL)))) + 8;
+  const last = Math.max(story.first, ...story.columns.keys());
+
+  function attempt(roles: LogsLayout['roles'], choice: Choice, cuts = false): LogsLayout {
+    const { font = SMALL, lines = 1, isShort = false, hasTags = true } = choice;
+    const head = headOf(story.names, decidedPx, roles === 'letters', measure);
+    const besides = head.px + (roles === 'words' ? rolesPx : 0);
+    const roomPx = Math.max(2 * MIN_COLUMN_PX, decidedPx - besides);
+    const isTermAbove = tallest >= leastRowPx(SMALL, lines, true);
+    // The legend gets further lines before the rows get more than they need.
+    const leastPx = Math.max(isTermAbove ? 0 : 24, leastRowPx(font, lines, isTermAbove));
+    const wanted = Math.min(roomyRowPx(font, lines), Math.max(leastPx, rowPxAbove(MAX_LEGEND_LINES)));
+    const rowPx = Math.min(tallest, wanted);
+    const mostPx = !cuts ? Infinity : isPicture ? Math.min(MAX_LINE_PX, roomPx - GAP - 2 * INSET) : roomPx / 2;
+    const type = { font, lines, isShort, hasTags, mostPx, rowPx, isTermAbove };
+    const needs = [...story.columns]
+      .filter(([index]) => index >= story.first)
+      .map(([index, column]) => [index, columnPx(index, column, { ...type, measure, story })] as const);
+    const unseen = last - story.first + 1 - needs.length;
+    const total = (least: number) => needs.reduce((sum, [, px]) => sum + Math.max(px, least), unseen * least);
+    const isWhole = total(MIN_COLUMN_PX) <= roomPx;
+    let least = isWhole ? Math.max(48, Math.min(72, Math.floor(roomPx / 6))) : MIN_COLUMN_PX + 4;
+    while (isWhole && total(least) > roomPx) least--;
+    const widest = isWhole || isPicture ? roomPx : roomPx - EDGE_PX;
+    return {
+      ...type,
+      ...{ story, measure, width, rows, head, roles, roomPx, isWhole },
+      legendLines: isPicture
+        ? 0
+        : Math.min(MAX_LEGEND_LINES, Math.floor(spareOf(height, rows, rowPx) / LEGEND_LINE_PX)),
+      stretch: Math.max(1, (width - besides) / roomPx),
+      columns: new Map(needs.map(([index, px]) => [index, Math.min(widest, Math.max(least, px))])),
+      leastPx: least,
+    };
+  }
+
+  // A picture takes a further band before it breaks a command.
+  const lines = !isPicture && tallest >= leastRowPx(SMALL, 2, false) ? 2 : 1;
+  const fitsRows = (font: number) =>
+    font === SMALL || tallest >= leastRowPx(font, 1, tallest >= leastRowPx(SMALL, 1, true));
+  const types: Choice[] = [
+    ...[13, 12, SMALL].filter(fitsRows).map((font) => ({ font, hasTags: false })),
+    {},
+    { lines },
+    { isShort: true },
+    { lines, isShort: true },
+  ];
+  const choices: LogsLayout['roles'][] = !showsRoles ? [null] : isPicture ? ['words'] : ['words', 'letters'];
+  for (const roles of choices)
+    for (const type of types) {
+      const layout = attempt(roles, type);
+      if (layout.isWhole) return layout;
+    }
+  return attempt(choices.at(-1) ?? null, { lines: isPicture ? MAX_LINES : lines }, true);
+}
+
+const spareOf = (height: number, rows: number, rowPx: number): number =>
+  Math.max(LEGEND_LINE_PX, height - INDEXES_PX - rows * rowPx);
+
+function headOf(all: readonly string[], widthPx: number, hasLetters: boolean, measure: Measure): LogsLayout['head'] {
+  const besides = 4 + EDGE_PX + (hasLetters ? DOT_PX : 0);
+  const widthOf = (name: string) => measure(name, NAME_FONT, true);
+  const names = fittedNames(all, NAME_FONT, Math.max(30, widthPx * MAX_HEAD - besides), widthOf);
+  return { px: Math.max(MIN_HEAD_PX, Math.ceil(Math.max(0, ...names.map(widthOf))) + besides), names };
+}
+
+type Writing = EntryType & Pick<LogsLayout, 'measure' | 'story'>;
+
+export const indexText = (index: number, { first, isCompacted }: StoryLogs): string =>
+  index === first && isCompacted ? `1–${index}` : String(index);
+
+/** What a term takes from the line that it shares with other text. */
+export const termPx = (term: number, measure: Measure): number => Math.ceil(measure(String(term), SMALL)) + GAP;
+
+/** An overwritten entry shows its command, or its term if it has none. */
+export const struckLabel = ({ term, labels }: Pick<StoryEntry, 'term' | 'labels'>, { isShort }: EntryType): string =>
+  labels.at(isShort ? -1 : 0) ?? String(term);
+
+function columnPx(index: number, { entries, letters }: StoryColumn, writing: Writing): number {
+  const { font, lines, isShort, hasTags, mostPx, rowPx, isTermAbove, measure } = writing;
+  const all = [...entries.values()];
+  const limited = (px: number, { isNamed }: StoryEntry) => Math.ceil(isNamed && lines <= 2 ? px : Math.min(px, mostPx));
+  const ownPx = (entry: StoryEntry) => {
+    const label = entry.labels.at(isShort ? -1 : 0);
+    if (!label) return Math.ceil(measure(String(entry.term), font));
+    const parts = lines === 2 ? linesOfLabel(label, entry.kind) : [label];
+    const px = limited(Math.max(...parts.map((part) => measure(part, font))), entry);
+    return isTermAbove ? Math.max(px, termPx(entry.term, measure)) : px + termPx(entry.term, measure);
+  };
+  const struckPx = (entry: StoryEntry) => limited(measure(struckLabel(entry, writing), SMALL), entry) + GAP;
+  const lettersPx = letters * LETTER_PX;
+  const sidePx = Math.max(0, ...all.filter((one) => one.isOverwritten).map(struckPx)) + lettersPx;
+  const padding = GAP + 2 * INSET;
+  const needs = all.map((entry) => {
+    if (rowPx < LOW_ROW_PX || !(isTermAbove || hasTags)) return ownPx(entry) + sidePx;
+    const upperPx = sidePx + (entry.labels.length > 0 ? termPx(entry.term, measure) : 0) - GAP;
+    return Math.max(ownPx(entry) + (isTermAbove ? 0 : lettersPx), upperPx);
+  });
+  return Math.max(Math.ceil(measure(indexText(index, writing.story), SMALL)) + 4, Math.max(sidePx, ...needs) + padding);
+}
+
+/** The layout with a column for each new index. A reader's moves change nothing else. */
+export function withColumns(layout: LogsLayout, added: ReadonlyMap<number, StoryColumn>): LogsLayout {
+  const { columns, roomPx, leastPx, story } = layout;
+  const writing = { ...layout, mostPx: roomPx / 2 };
+  const widths = [...added]
+    .filter(([index]) => index >= story.first && !columns.has(index))
+    .map(([index, column]) => [index, Math.max(leastPx, columnPx(index, column, writing))] as const)
+    .map(([index, px]) => [index, Math.min(px, roomPx - EDGE_PX)] as const);
+  return widths.length === 0 ? layout : { ...layout, columns: new Map([...columns, ...widths]) };
+}
+
+/** Before it is stretched. An index that the story has not shown has the usual width. */
+export const widthAt = ({ columns, leastPx, story, measure }: LogsLayout, index: number): number =>
+  columns.get(index) ?? Math.max(leastPx, Math.ceil(measure(indexText(index, story), SMALL)) + 16);
+
+/** The lines of an entry's command in `px`. They depend only on the layout and on the entry, so they never change. */
+export function linesIn(
+  layout: LogsLayout,
+  { kind, labels }: Pick<StoryEntry, 'kind' | 'labels'>,
+  px: number,
+): string[] {
+  const { font, lines, isShort, measure } = layout;
+  const fit = (parts: string[]) => parts.every((part) => measure(part, font) <= px);
+  const broken = (label: string) => (lines > 1 ? linesOfLabel(label, kind) : [label]);
+  const usable = isShort ? labels.slice(-1) : labels;
+  const whole = usable.flatMap((label) => [[label], broken(label)]).find(fit);
+  const label = usable.at(-1);
+  if (whole || !label) return whole ?? [];
+  const parts = lines > 2 ? wrapped(label, font, px) : broken(label);
+  const kept = parts.length > lines ? [...parts.slice(0, lines - 1), parts.slice(lines - 1).join(' ')] : parts;
+  return kept.map((part) => cutTo(part, px, font, measure));
+}
+
+/** How many columns fit, counted from `from` in one direction. `end` is the last index that has anything to draw. */
+function fitting(layout: LogsLayout, from: number, step: 1 | -1, end: number): number {
+  let [count, px] = [0, 0];
+  for (let index = from; index >= layout.story.first && index <= end; index += step) {
+    px += widthAt(layout, index);
+    // If columns follow, the mark for them needs room.
+    if (count > 0 && px > layout.roomPx - (Math.max(from, index) < end ? EDGE_PX : 0)) {
+      if (step < 0 || px + widthsOf(layout, index + 1, end) > layout.roomPx) break;
+    }
+    count++;
+  }
+  return Math.max(1, count);
+}
+
+/** The sum of the widths from `first` to `last`, or `Infinity` if these are more than could fit. */
+function widthsOf(layout: LogsLayout, first: number, last: number): number {
+  if ((last - first) * MIN_COLUMN_PX > layout.roomPx) return Infinity;
+  let px = 0;
+  for (let index = first; index <= last; index++) px += widthAt(layout, index);
+  return px;
+}
+
+/** The first index of the window that ends with `last`. */
+export const firstUpTo = (layout: LogsLayout, last: number, end: number): number =>
+  Math.max(layout.story.first, last - fitting(layout, last, -1, end) + 1);
+
+export function windowFrom(layout: LogsLayout, from: number, end: number): Span {
+  const first = Math.max(layout.story.first, Math.min(from, firstUpTo(layout, end, end)));
+  return { first, count: fitting(layout, first, 1, end) };
+}
+
+/** The window nearest to the one from `before` that has as many of the `wanted` indexes as fit, taken in their order. */
+export function windowFor(layout: LogsLayout, wanted: readonly number[], before: number, end: number): Span {
+  const indexes = wanted.map((index) => Math.min(end, Math.max(layout.story.first, index)));
+  let [low, high] = [indexes[0] ?? before, indexes[0] ?? before];
+  for (const index of indexes)
+    if (firstUpTo(layout, Math.max(high, index), end) <= Math.min(low, index))
+      [low, high] = [Math.min(low, index), Math.max(high, index)];
+  return windowFrom(layout, Math.min(low, Math.max(before, firstUpTo(layout, high, end))), end);
+}
+
+/** The window at a step. It moves only when it must, from each caption to the next. */
+export function windowAt(layout: LogsLayout, step: number, wanted: readonly number[], end: number): Span {
+  let { first } = layout.story;
+  for (const caption of layout.story.captions.filter((one) => one.step < step))
+    first = windowFor(layout, caption.wanted, first, Math.max(first, ...caption.wanted)).first;
+  return windowFor(layout, wanted, first, end);
+}

@@ -1,0 +1,23 @@
+// Where the voter table lies on the stage.
+
+import { FOOTER, footerHeight, type Geometry } from '../geometry/geometry.js';
+import type { Box, Size } from '../labels/placement.js';
+
+/** The table leaves room for the buttons beside it. */
+const MAX_WIDTH = 440;
+
+/** The table keeps its size when the cluster is scaled down, so it has a `scale` of its own. `isRound` is for the Sandbox. */
+export function placeVoterTable<T extends Size>(
+  { width, height, beside, scale: ringScale }: Geometry,
+  hasFooter: boolean,
+  draw: (width: number) => T,
+  isRound = false,
+): { drawn: T; left: number; top: number; scale: number; box: Box } {
+  const scale = 1 / Math.min(1, ringScale);
+  const drawn = draw(Math.min((beside || width) / scale - 2, MAX_WIDTH));
+  const size = { width: drawn.width * scale, height: drawn.height * scale };
+  const footer = isRound ? FOOTER * scale : footerHeight(width, hasFooter, true);
+  const top = height - footer - size.height - (beside ? 8 : 1);
+  const left = (width - size.width) / (beside ? 1 : 2);
+  return { drawn, left, top, scale, box: { ...size, x: left + size.width / 2, y: top + size.height / 2 } };
+}
