@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { testSample } from '../../../testing/sample.js';
+import { sized } from '../../../testing/sized.js';
 import { Attempt } from './attempt.js';
 import { builtInProblems, playProblems } from './check.js';
 import { describeMove } from './describe.js';
@@ -60,6 +61,8 @@ describe('no fixed way of answering is much better than chance', () => {
   });
 });
 
+const RANDOM_MOVES = sized({ ci: 10, full: 40 });
+
 test.for(challenges)(
   '$id: any offered move can be played, undone and replayed',
   { tags: 'full' },
@@ -70,7 +73,7 @@ test.for(challenges)(
       seed = (seed * 48_271) % 2_147_483_647;
       return seed % below;
     };
-    for (let i = 0; i < 40 && wandering.position.step < wandering.start.step + 3_000; i++) {
+    for (let i = 0; i < RANDOM_MOVES && wandering.position.step < wandering.start.step + 3_000; i++) {
       const offered = wandering.offered();
       for (const move of offered)
         expect(describeMove(move, 'en') + describeMove(move, 'zh')).not.toMatch(/undefined|[{}]/);

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { describeSample } from '../../../testing/sample.js';
+import { sized } from '../../../testing/sized.js';
 import { grade } from './grade.js';
 import { record } from './record.js';
 import { plantedBug } from './testing/bugs.js';
@@ -12,6 +13,7 @@ import { calmTrial } from './tests.js';
 import type { Stage } from './types.js';
 
 const FULL = { tags: 'full' };
+const CLOCK_TRIALS = sized({ ci: 10, full: 50 });
 
 function expectNotes(source: string, stage: Stage, trials: number, codes: string[]) {
   const { failure, notes, incomplete } = grade(source, { stage, trials });
@@ -24,8 +26,8 @@ function expectNotes(source: string, stage: Stage, trials: number, codes: string
 describe.each(Object.entries(CLOCKS))('a node that %s', (_, clock) => {
   test('passes without a note', () => void expectNotes(clock(solution(4)), 4, 2, []));
 
-  test('passes 50 trials of the first and the last stage', FULL, () => {
-    for (const stage of [1, 4] as const) expectNotes(clock(solution(stage)), stage, 50, []);
+  test('passes many trials of the first and the last stage', FULL, () => {
+    for (const stage of [1, 4] as const) expectNotes(clock(solution(stage)), stage, CLOCK_TRIALS, []);
   });
 });
 

@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { describeSample } from '../../../testing/sample.js';
+import { sized } from '../../../testing/sized.js';
 import { grade } from './grade.js';
 import { STAGES, STARTER, solution } from './testing/sources.js';
 import { VARIANTS } from './testing/variants.js';
 import type { Stage } from './types.js';
 
 const FULL = { tags: 'full' };
+const SOLUTION_TRIALS = sized({ ci: 200, full: 1_000 });
+const VARIANT_TRIALS = sized({ ci: { earlier: 5, last: 50 }, full: { earlier: 50, last: 1_000 } });
 
 function expectPass(source: string, stage: Stage, trials: number) {
   const report = grade(source, { stage, trials });
@@ -29,7 +32,7 @@ describe.each(STAGES)('the solution of stage %i', (stage) => {
       expect(grade(solution(stage), { stage: (stage + 1) as Stage, trials: 0 }).passed).toBe(false);
     });
 
-  test('passes 1,000 trials', FULL, () => expectPass(solution(stage), stage, 1_000));
+  test('passes many trials', FULL, () => expectPass(solution(stage), stage, SOLUTION_TRIALS));
 });
 
 describeSample(VARIANTS, 'from')('a node that $name', ({ from, source }) => {
@@ -37,7 +40,8 @@ describeSample(VARIANTS, 'from')('a node that $name', ({ from, source }) => {
     for (const stage of new Set<Stage>([from, 4])) expectPass(source(stage), stage, 2);
   });
 
-  test('passes every stage, and 1,000 trials in the last', FULL, () => {
-    for (const stage of STAGES.slice(from - 1)) expectPass(source(stage), stage, stage === 4 ? 1_000 : 50);
+  test('passes every stage, and many trials in the last', FULL, () => {
+    for (const stage of STAGES.slice(from - 1))
+      expectPass(source(stage), stage, VARIANT_TRIALS[stage === 4 ? 'last' : 'earlier']);
   });
 });
