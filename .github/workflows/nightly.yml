@@ -74,7 +74,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [sweeps, exercises, mutants, recordings, firefox, webkit, readable, visitor, generators, go, go-lab, git, fuzz]
+        group: [sweeps, exercises, mutants, recordings, firefox, webkit, readable, visitor, combinations, generators, go, go-lab, git, fuzz]
         go: ['1.26']
         include:
           - { group: go-lab, go: stable }

@@ -32,14 +32,9 @@ export const NIGHTLY_GROUPS = {
     await build();
     return vitest('webkit', 'nightly', args);
   },
-  async readable(args) {
-    await buildFor('chromium');
-    return vitest('e2e', 'nightly', ['e2e/course/readable.spec.ts', ...args]);
-  },
-  async visitor(args) {
-    await buildFor('chromium');
-    return vitest('e2e', 'nightly', ['e2e/visitor/visitor.spec.ts', ...args]);
-  },
+  readable: inChromium('e2e/course/readable.spec.ts'),
+  visitor: inChromium('e2e/visitor/visitor.spec.ts'),
+  combinations: inChromium('e2e/releases/released-data.spec.ts', 'e2e/site/widths-and-themes.spec.ts'),
   generators: inConsumers('consumers/generators.spec.ts', 'consumers/plugins.spec.ts', 'consumers/blogs.spec.ts'),
   async go(args) {
     await run('go', ['version']).catch(() => {
@@ -71,6 +66,17 @@ function unit(folder) {
   return async (args) => {
     await setUp({ quick: true });
     return vitest('unit', 'nightly', [folder, ...args]);
+  };
+}
+
+/**
+ * @param {string[]} files
+ * @returns {Group}
+ */
+function inChromium(...files) {
+  return async (args) => {
+    await buildFor('chromium');
+    return vitest('e2e', 'nightly', [...files, ...args]);
   };
 }
 

@@ -5,7 +5,8 @@ import { basename, dirname, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
-import { fixture, RELEASES, rows } from '../../testing/examples.js';
+import { distinctReleases } from '../../testing/distinct.js';
+import { fixture, RELEASES, type Release, rows } from '../../testing/examples.js';
 import { chooseFile, openBuild, shownCode } from '../support/build-page.js';
 import { openPanel, ready } from '../support/element.js';
 import { useSite, type VisitOptions } from '../support/harness.js';
@@ -15,7 +16,6 @@ import { shownMoments, shownRun } from './released-shown.js';
 const site = useSite();
 
 describe.each(RELEASES.slice(2))('%s', (release) => {
-  const pages = JSON.parse(fixture(release, 'pages.json'));
   const storage: Record<string, string> = JSON.parse(fixture(release, 'local-storage.json'));
   const tags = release === RELEASES.at(-1) ? ['quick'] : [];
 
@@ -42,51 +42,83 @@ describe.each(RELEASES.slice(2))('%s', (release) => {
     await expect.poll(() => page.getAttribute('[data-challenge="lose-a-write"]', 'data-result')).toBe('solved');
     expect(problems).toEqual([]);
   });
-
-  test('a link to code shows the code and its stage', async () => {
-    const { page, problems } = await site.visit(pages.link);
-    await page.locator('.preview').waitFor();
-    await expect.poll(() => shownCode(page)).toBe(pages.storage['raft-playground:build-code']);
-    await expect.poll(() => page.innerText('h1')).toMatch(/^2\. /);
-    expect(problems).toEqual([]);
-  });
-
-  test('a failure file shows its code, and fails in the same test', async () => {
-    const { source, trial } = JSON.parse(pages.failure);
-    const { page, problems } = await openBuild(site);
-    await chooseFile(page, 'failure.json', pages.failure);
-    await page.click('#replay');
-    await expect.poll(() => page.getAttribute('.tests li[data-status="failed"]', 'data-test')).toBe(trial.test);
-    await expect.poll(() => shownCode(page)).toBe(source);
-    expect(problems).toEqual([]);
-  });
 });
 
-describe.each(RELEASES.slice(3))('the modules and challenges of %s', (release) => {
-  test('the failure file of a module replays to its hash', async () => {
-    const file = fixture(release, 'module-failure.json');
-    const { page, problems } = await openBuild(site);
-    await chooseFile(page, 'failure.json', file);
-    await page.click('#replay');
-    await expect.poll(() => page.getAttribute('.playground.own', 'data-hash')).toBe(JSON.parse(file).hash);
-    expect(problems).toEqual([]);
-  });
+describe('the code of the Build page', () => {
+  test.for(distinctReleases(RELEASES.slice(2), 'pages.json', 'link'))(
+    'a link of %s shows the code and its stage',
+    async (release) => {
+      const pages = JSON.parse(fixture(release, 'pages.json'));
+      const { page, problems } = await site.visit(pages.link);
+      await page.locator('.preview').waitFor();
+      await expect.poll(() => shownCode(page)).toBe(pages.storage['raft-playground:build-code']);
+      await expect.poll(() => page.innerText('h1')).toMatch(/^2\. /);
+      expect(problems).toEqual([]);
+    },
+  );
 
-  test('the address of an exam set of version 2 shows its logs', async () => {
-    const { seed, set } = rows(release, 'exercises.jsonl').find(({ version }) => version === 2);
-    const { page, problems } = await site.visit(`challenges.html#exercises=${seed}&v=2`);
-    const shown = async () => (await page.locator('.sheet tbody td').allTextContents()).filter(Boolean).map(Number);
-    await expect.poll(shown).toEqual(set.flatMap(({ logs }: { logs: number[][] }) => logs.flat()));
-    expect(problems).toEqual([]);
-  });
-
-  test('a link to a score names the score to beat', async () => {
-    const { scoreLink } = JSON.parse(fixture(release, 'pages.json'));
-    const { page, problems } = await site.visit(scoreLink);
-    await expect.poll(() => page.innerText('.to-beat')).toContain(`in ${scoreLink.split('&beat=')[1]} moves`);
-    expect(problems).toEqual([]);
-  });
+  test.for(distinctReleases(RELEASES.slice(2), 'pages.json', 'failure'))(
+    'a failure file of %s shows its code, and fails in the same test',
+    async (release) => {
+      const pages = JSON.parse(fixture(release, 'pages.json'));
+      const { source, trial } = JSON.parse(pages.failure);
+      const { page, problems } = await openBuild(site);
+      await chooseFile(page, 'failure.json', pages.failure);
+      await page.click('#replay');
+      await expect.poll(() => page.getAttribute('.tests li[data-status="failed"]', 'data-test')).toBe(trial.test);
+      await expect.poll(() => shownCode(page)).toBe(source);
+      expect(problems).toEqual([]);
+    },
+  );
 });
+
+describe('modules and challenges', () => {
+  const releases = RELEASES.slice(3);
+
+  test.for(distinctReleases(releases, 'module-failure.json'))(
+    'the failure file of a module of %s replays to its hash',
+    async (release) => {
+      const file = fixture(release, 'module-failure.json');
+      const { page, problems } = await openBuild(site);
+      await chooseFile(page, 'failure.json', file);
+      await page.click('#replay');
+      await expect.poll(() => page.getAttribute('.playground.own', 'data-hash')).toBe(JSON.parse(file).hash);
+      expect(problems).toEqual([]);
+    },
+  );
+
+  test.for(distinctReleases(releases, 'exercises.jsonl'))(
+    'the address of an exam set of version 2 of %s shows its logs',
+    async (release) => {
+      const { seed, set } = rows(release, 'exercises.jsonl').find(({ version }) => version === 2);
+      const { page, problems } = await site.visit(`challenges.html#exercises=${seed}&v=2`);
+      const shown = async () => (await page.locator('.sheet tbody td').allTextContents()).filter(Boolean).map(Number);
+      await expect.poll(shown).toEqual(set.flatMap(({ logs }: { logs: number[][] }) => logs.flat()));
+      expect(problems).toEqual([]);
+    },
+  );
+
+  test.for(distinctReleases(releases, 'pages.json', 'scoreLink'))(
+    'a link of %s to a score names the score to beat',
+    async (release) => {
+      const { scoreLink } = JSON.parse(fixture(release, 'pages.json'));
+      const { page, problems } = await site.visit(scoreLink);
+      await expect.poll(() => page.innerText('.to-beat')).toContain(`in ${scoreLink.split('&beat=')[1]} moves`);
+      expect(problems).toEqual([]);
+    },
+  );
+});
+
+/**
+ * Defines a test for each release. These releases wrote nearly the same files, so the full tier takes the first and the last, and
+ * the nightly group `combinations` the others.
+ */
+function testReleases(releases: Release[], name: string, run: (release: Release) => Promise<void>): void {
+  for (const release of releases) {
+    const tags = [releases[0], releases.at(-1)].includes(release) ? [] : ['nightly'];
+    test(name.replace('%s', release), { tags }, () => run(release));
+  }
+}
 
 /** Opens a page that a release has baked, with today's `scripts` in place of that release's. */
 async function visitBaked(file: string, scripts: string, options?: VisitOptions) {
@@ -105,7 +137,7 @@ async function visitBaked(file: string, scripts: string, options?: VisitOptions)
   return { ...visit, host, moments, caption: () => visit.page.locator('[part~="caption"]').innerText() };
 }
 
-test.for([
+test.for<BakedPage>([
   { file: 'e11a81e3/baked/index.html', steps: [57, 229], captions: ['已提交', 'Healed.'] },
   { file: 'd11af528/baked/index.html', steps: [57, 219], captions: ['已提交', 'Healed.'] },
   // It has `start="logs"`.
@@ -119,26 +151,35 @@ test.for([
     captions: ['Elected.', 'Written.'],
     label: /leaderId=Node\s1/,
   },
-  ...RELEASES.slice(6).flatMap((release) => [
-    { file: `${release}/baked/index.html`, steps: [57, 108], captions: ['写入成功', 'Replaced.'] },
-    { file: `${release}/baked/logs.html`, steps: [98, 116], captions: ['S2 leads.', 'Repaired.'] },
-    {
-      file: `${release}/baked/sequence.html`,
-      steps: [17, 34],
-      captions: ['Chosen.', 'Stored.'],
-      label: /leaderId=Rack\sB/,
-    },
-  ]),
-])("$file plays its stored recording with today's scripts", async ({ file, steps, captions, label }) => {
+])("$file plays its stored recording with today's scripts", expectToPlay);
+
+for (const { file, ...expected } of [
+  { file: 'baked/index.html', steps: [57, 108], captions: ['写入成功', 'Replaced.'] },
+  { file: 'baked/logs.html', steps: [98, 116], captions: ['S2 leads.', 'Repaired.'] },
+  { file: 'baked/sequence.html', steps: [17, 34], captions: ['Chosen.', 'Stored.'], label: /leaderId=Rack\sB/ },
+])
+  testReleases(RELEASES.slice(6), `%s/${file} plays its stored recording with today's scripts`, (release) =>
+    expectToPlay({ file: `${release}/${file}`, ...expected }),
+  );
+
+interface BakedPage {
+  file: string;
+  steps: number[];
+  captions: string[];
+  label?: RegExp;
+}
+
+async function expectToPlay({ file, steps, captions, label }: BakedPage): Promise<void> {
   const { page, problems, moments, caption } = await visitBaked(file, join(dist, 'light'));
   await expect.poll(moments).toEqual(steps.map((step, i) => [step, captions[i]]));
   await page.evaluate(() => document.querySelector('raft-playground')?.goTo(1));
   await expect.poll(caption).toContain(captions[0]);
   if (label) await expect.poll(() => page.locator('.sequence-view').textContent()).toMatch(label);
   expect(problems).toEqual([]);
-});
+}
 
-test.for(RELEASES.slice(6))(
+testReleases(
+  RELEASES.slice(6),
   'a joint change with a snapshot that %s baked plays without the engine',
   async (release) => {
     const { page, problems, host, moments, caption } = await visitBaked(
@@ -170,7 +211,7 @@ test.for(RELEASES.slice(6))(
   },
 );
 
-test.for(RELEASES.slice(6))('a playable figure that %s baked takes each move, and resets', async (release) => {
+testReleases(RELEASES.slice(6), 'a playable figure that %s baked takes each move, and resets', async (release) => {
   const { page, problems, moments, caption } = await visitBaked(`${release}/baked-playable/index.html`, dist, {
     reducedMotion: 'reduce',
   });
@@ -190,7 +231,7 @@ test.for(RELEASES.slice(6))('a playable figure that %s baked takes each move, an
   expect(problems).toEqual([]);
 });
 
-test.for(RELEASES.slice(7))('the buttons of a figure that %s baked run their actions', async (release) => {
+testReleases(RELEASES.slice(7), 'the buttons of a figure that %s baked run their actions', async (release) => {
   const { page, problems, moments, caption } = await visitBaked(`${release}/baked-playable/buttons.html`, dist, {
     reducedMotion: 'reduce',
   });
@@ -213,7 +254,8 @@ test.for(RELEASES.slice(7))('the buttons of a figure that %s baked run their act
   expect(problems).toEqual([]);
 });
 
-test.for(RELEASES.slice(8))(
+testReleases(
+  RELEASES.slice(8),
   'the buttons of a figure that %s baked wait for a leader, and for a time',
   async (release) => {
     const { page, problems, caption } = await visitBaked(`${release}/baked-playable/wait.html`, dist, {
@@ -281,7 +323,7 @@ test('an address of the Embed page of a66137fe keeps its title, and its captions
   expect(problems).toEqual([]);
 });
 
-test.for(RELEASES.slice(4))('a run that `go-test` of %s wrote shows its finding', async (release) => {
+testReleases(RELEASES.slice(4), 'a run that `go-test` of %s wrote shows its finding', async (release) => {
   const host = await startStaticHost();
   await cp(at(`www/fixtures/${release}/go-test-run.json`), join(host.folder, 'run.json'));
   await writeFile(

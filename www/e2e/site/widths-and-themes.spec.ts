@@ -9,7 +9,8 @@ const site = useSite();
 
 for (const path of ['#sandbox', 'host-page.html']) {
   for (const width of [320, 360, 720, 1280]) {
-    test(`/${path} fits into ${width} px without scrolling sideways`, async () => {
+    const tags = [320, path === '#sandbox' ? 1280 : 720].includes(width) ? [] : ['nightly'];
+    test(`/${path} fits into ${width} px without scrolling sideways`, { tags }, async () => {
       const { page, problems } = await site.visit(path, { viewport: { width, height: 800 } });
       await ready(page, path === '#sandbox' ? '#playground' : '#split-brain');
       await page.evaluate(() => document.querySelector('raft-playground')?.cluster?.advance(3_000));

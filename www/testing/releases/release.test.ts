@@ -19,20 +19,24 @@ import { optionsIn } from '../../src/model/text-form/options.js';
 import * as node from '../../src/node.js';
 import { compile } from '../../src/publish/markdown/recorder.js';
 import * as workshop from '../../src/workshop.js';
-import { fixture, RELEASES, rows } from '../examples.js';
+import { distinctCases, distinctReleases, distinctRows } from '../distinct.js';
+import { fixture, RELEASES, type Release, rows } from '../examples.js';
 
 const MODULES = { 'engine.js': engine, 'workshop.js': workshop, 'node.js': node, 'devtools.js': devtools };
 
-describe.each(RELEASES)('%s', (release) => {
-  test.each(rows(release, 'runs.jsonl'))('$name replays to its hash, as a recording and as a link', async (run) => {
-    const { name: _, recording, link, ...expected } = run;
+test.each(distinctRows(RELEASES, 'runs.jsonl'))(
+  '$name of $release replays to its hash, as a recording and as a link',
+  async (run) => {
+    const { name: _, release: __, recording, link, ...expected } = run;
     for (const cluster of [await engine.Cluster.load(recording), await engine.Cluster.fromLink(link)]) {
       const { step, timeMs } = cluster.view();
       expect({ step, timeMs, branches: cluster.branches().length, traceHash: cluster.traceHash() }).toEqual(expected);
       cluster.dispose();
     }
-  });
+  },
+);
 
+describe.each(distinctReleases(RELEASES, 'names.json'))('%s', (release) => {
   const names: Record<string, Record<string, string[]>> = JSON.parse(fixture(release, 'names.json'));
   test.each(Object.entries(names))('%s keeps every export and method', (file, released) => {
     const exported = new Map<string, unknown>(Object.entries(MODULES[file as keyof typeof MODULES]));
@@ -47,21 +51,25 @@ describe.each(RELEASES)('%s', (release) => {
   });
 });
 
-describe.each(RELEASES.slice(1))('%s', (release) => {
-  test.each(rows(release, 'nodes.jsonl'))('a RaftNode restarts from its writes (%#)', async ({ options, state }) => {
+test.each(distinctRows(RELEASES.slice(1), 'nodes.jsonl'))(
+  'a RaftNode of $release restarts from its writes (%#)',
+  async ({ options, state }) => {
     const restarted = await node.RaftNode.create(options);
     const found = { ...restarted.status(), log: restarted.log() };
     restarted.dispose();
     const json = JSON.stringify(found, (_, value) => (value instanceof Uint8Array ? [...value] : value));
     expect(JSON.parse(json)).toMatchObject(state);
-  });
+  },
+);
 
-  test('a trace replays event for event', async () => {
+test.for(distinctReleases(RELEASES.slice(1), 'trace.json'))(
+  'a trace of %s replays event for event',
+  async (release) => {
     const trace = fixture(release, 'trace.json');
     const { steps, events } = JSON.parse(trace).end;
     expect(await workshop.Workshop.shared().replay(trace)).toMatchObject({ steps, events, divergence: null });
-  });
-});
+  },
+);
 
 test('`eager`, `completeEngine` and `isEngineComplete` still work', async () => {
   await engine.completeEngine();
@@ -77,45 +85,64 @@ test('the error for a number outside its range gives the range', async () => {
   expect(() => cluster.crash(99)).toThrow(expect.objectContaining({ code: 'invalidArgument', details }));
 });
 
-describe.each(RELEASES.slice(2))('what the pages of %s stored', (release) => {
-  const { moves, run, failure } = JSON.parse(fixture(release, 'pages.json'));
-  // The releases share most of their solutions.
-  const tags = release === RELEASES.at(-1) ? [] : ['full'];
+describe('what the pages stored', () => {
+  const releases = RELEASES.slice(2);
+  const pagesOf = (release: Release) => JSON.parse(fixture(release, 'pages.json'));
+  const solutionsOf = (release: Release) =>
+    Object.entries<string>(pagesOf(release).moves).map(([id, link]) => ({ id, link }));
 
-  test.for(Object.entries<string>(moves))('the moves of %s still solve it', { tags }, async ([id, link]) => {
-    const attempt = await Attempt.start(checkedChallenge(await challengeData(id)));
-    attempt.replay(decodeMoves(link));
-    expect(attempt.status).toMatchObject({ solved: true, refused: null });
-    attempt.dispose();
-  });
+  for (const { release, id, link } of distinctCases(releases, solutionsOf))
+    test(`the moves of ${release} still solve ${id}`, {
+      tags: release === RELEASES.at(-1) ? [] : ['full'],
+    }, async () => {
+      const attempt = await Attempt.start(checkedChallenge(await challengeData(id)));
+      attempt.replay(decodeMoves(link));
+      expect(attempt.status).toMatchObject({ solved: true, refused: null });
+      attempt.dispose();
+    });
 
-  test('a recorded run plays to its last step', () => {
-    const recorded = RecordedRun.parse(run);
-    recorded.seek(JSON.parse(run).steps.length - 1);
-    const [first, second] = recorded.frame().servers;
-    expect([first?.status, second?.role]).toEqual([engine.STATUS.crashed, engine.ROLE.leader]);
-  });
+  test.for(distinctReleases(releases, 'pages.json', 'run'))(
+    'a recorded run of %s plays to its last step',
+    (release) => {
+      const { run } = pagesOf(release);
+      const recorded = RecordedRun.parse(run);
+      recorded.seek(JSON.parse(run).steps.length - 1);
+      const [first, second] = recorded.frame().servers;
+      expect([first?.status, second?.role]).toEqual([engine.STATUS.crashed, engine.ROLE.leader]);
+    },
+  );
 
-  test('a failure file replays to its hash', () => {
-    const { source, trial, hash } = JSON.parse(failure);
-    expect(record(source, trial).failure?.hash).toBe(hash);
-  });
+  test.for(distinctReleases(releases, 'pages.json', 'failure'))(
+    'a failure file of %s replays to its hash',
+    (release) => {
+      const { source, trial, hash } = JSON.parse(pagesOf(release).failure);
+      expect(record(source, trial).failure?.hash).toBe(hash);
+    },
+  );
 });
 
-describe.each(RELEASES.slice(3))('the texts, modules and challenges of %s', (release) => {
-  test.each(rows(release, 'texts.jsonl'))('a text keeps its version and its story (%#)', async (stored) => {
-    const build = { Cluster: engine.Cluster, RaftNode: node.RaftNode, workshop: workshop.Workshop.shared(), compile };
-    expect(await compile(stored.text)).toMatchObject({ version: stored.version });
-    expect(await observe(build, 'text', stored.text)).toEqual(stored.story);
-  });
+describe('texts, modules and challenges', () => {
+  const releases = RELEASES.slice(3);
 
-  test('the failure file of a module with `raft_call_v1` replays to its hash', () => {
-    const { module, trial, hash } = JSON.parse(fixture(release, 'module-failure.json'));
-    const { failure } = record(new Uint8Array(Buffer.from(module, 'base64')), trial);
-    expect(failure).toMatchObject({ code: 'noMajority', hash });
-  });
+  test.each(distinctRows(releases, 'texts.jsonl'))(
+    'a text of $release keeps its version and its story (%#)',
+    async (stored) => {
+      const build = { Cluster: engine.Cluster, RaftNode: node.RaftNode, workshop: workshop.Workshop.shared(), compile };
+      expect(await compile(stored.text)).toMatchObject({ version: stored.version });
+      expect(await observe(build, 'text', stored.text)).toEqual(stored.story);
+    },
+  );
 
-  test.for(rows(release, 'exercises.jsonl'))(
+  test.for(distinctReleases(releases, 'module-failure.json'))(
+    'the failure file of a module of %s with `raft_call_v1` replays to its hash',
+    (release) => {
+      const { module, trial, hash } = JSON.parse(fixture(release, 'module-failure.json'));
+      const { failure } = record(new Uint8Array(Buffer.from(module, 'base64')), trial);
+      expect(failure).toMatchObject({ code: 'noMajority', hash });
+    },
+  );
+
+  test.for(distinctRows(releases, 'exercises.jsonl'))(
     'exam set $seed of version $version stays',
     { tags: 'full' },
     async (stored) => {
@@ -123,18 +150,21 @@ describe.each(RELEASES.slice(3))('the texts, modules and challenges of %s', (rel
     },
   );
 
-  test('the `best` moves of a challenge solve it with their score', async () => {
-    const challenge = await readChallenge(fixture(release, 'challenge.yaml'));
-    const moves = bestMoves(challenge);
-    const attempt = await Attempt.start(challenge);
-    attempt.replay(moves);
-    expect(attempt.status).toMatchObject({ solved: true, refused: null });
-    expect([challenge.id, scoreOf(moves)]).toBeOneOf([
-      ['fewest-cuts', 7],
-      ['tie-the-vote', 4],
-    ]);
-    attempt.dispose();
-  });
+  test.for(distinctReleases(releases, 'challenge.yaml'))(
+    'the `best` moves of a challenge of %s solve it with their score',
+    async (release) => {
+      const challenge = await readChallenge(fixture(release, 'challenge.yaml'));
+      const moves = bestMoves(challenge);
+      const attempt = await Attempt.start(challenge);
+      attempt.replay(moves);
+      expect(attempt.status).toMatchObject({ solved: true, refused: null });
+      expect([challenge.id, scoreOf(moves)]).toBeOneOf([
+        ['fewest-cuts', 7],
+        ['tie-the-vote', 4],
+      ]);
+      attempt.dispose();
+    },
+  );
 });
 
 describe.each(RELEASES.slice(4))('the pictures and Go runs of %s', (release) => {
@@ -186,9 +216,9 @@ test('the texts of a66137fe keep the `allow` that buttons imply, and that of sev
   expect(allowed).toEqual([undefined, undefined, 'buttons', 'crash restart [write | read]', 'all']);
 });
 
-describe.each(RELEASES.slice(9))('the console of %s', (release) => {
-  test.each(rows(release, 'console-stops.jsonl'))(
-    'the staging calls and `nextChange` stop at their steps: $name',
+describe('the console', () => {
+  test.each(distinctRows(RELEASES.slice(9), 'console-stops.jsonl'))(
+    'the staging calls and `nextChange` stop at their steps: $name of $release',
     async (run) => {
       // A move that fails warns, and every call prints what it did.
       const spies = (['info', 'warn'] as const).map((level) => vi.spyOn(console, level).mockImplementation(() => {}));

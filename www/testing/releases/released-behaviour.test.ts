@@ -7,19 +7,25 @@ import { Cluster } from '../../src/engine.js';
 import { RaftNode } from '../../src/node.js';
 import { compile } from '../../src/publish/markdown/recorder.js';
 import { Workshop } from '../../src/workshop.js';
+import { distinctCases } from '../distinct.js';
 import { RELEASES, rows } from '../examples.js';
 
 const build = { Cluster, RaftNode, workshop: Workshop.shared(), compile };
 
-describe.each(RELEASES.slice(1))('%s', (release) => {
-  const cases = rows(release, 'behaviour.jsonl');
+const CASES = distinctCases(RELEASES.slice(1), (release) =>
+  rows(release, 'behaviour.jsonl').map((row) => ({
+    ...row,
+    isOlderText: release === '4b4f5f8' && row.kind === 'text',
+  })),
+);
+
+describe.each([...new Set(CASES.map(({ release }) => release))])('%s', (release) => {
+  const cases = CASES.filter((one) => one.release === release);
   const kinds = [...new Set(cases.map(({ kind }) => kind))];
-  // The releases share most of their inputs.
   const tags = release === RELEASES.at(-1) ? [] : ['full'];
 
   test.for(kinds)('every %s input has the outcome that it had', { tags }, async (kind) => {
-    for (const { input, outcome } of cases.filter((one) => one.kind === kind)) {
-      const isOlderText = release === '4b4f5f8' && kind === 'text';
+    for (const { input, outcome, isOlderText } of cases.filter((one) => one.kind === kind)) {
       // Such a text always compiles, and the setting gives the story that it told.
       if (isOlderText && outcome) expect.soft(await observe(build, kind, input), input).not.toBeNull();
       const given = isOlderText ? `version 2\n${input}` : input;

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../../src/engine.js';
 import { Workshop } from '../../src/workshop.js';
+import { distinctCases } from '../distinct.js';
 import { example, RELEASES, type Release, runProgram } from '../examples.js';
 
 const STALE_READ = `{:process 0, :type :invoke, :f :write, :value 1}
@@ -124,20 +125,26 @@ describe('4b4f5f8', () => {
   });
 });
 
-describe.each(RELEASES.slice(3))('%s', (release) => {
-  test.for([
-    ['docs/engine.md', [1]],
-    ['docs/engine.md', [2]],
-    ['docs/engine.md', [3]],
-    ['docs/engine.md', [4]],
-    ...(RELEASES.slice(6).includes(release) ? ([['docs/engine.md', [5]]] as const) : []),
-    ['docs/formats.md', [1]],
-    ['docs/logs.md', [1]],
-    ['docs/node.md', [1, 2, 3, 4, 5, 6, 7]],
-    ['docs/workshop.md', [1, 2, 3]],
-  ] as const)('the assertions of %s %j hold', { tags: 'full' }, async ([file, numbers]) => {
-    const code = example(release, file, ...numbers);
+const programsOf = (release: Release) =>
+  (
+    [
+      ['docs/engine.md', [1]],
+      ['docs/engine.md', [2]],
+      ['docs/engine.md', [3]],
+      ['docs/engine.md', [4]],
+      ...(RELEASES.slice(6).includes(release) ? ([['docs/engine.md', [5]]] as const) : []),
+      ['docs/formats.md', [1]],
+      ['docs/logs.md', [1]],
+      ['docs/node.md', [1, 2, 3, 4, 5, 6, 7]],
+      ['docs/workshop.md', [1, 2, 3]],
+    ] as const
+  ).map(([file, numbers]) => ({ file, numbers, code: example(release, file, ...numbers) }));
+
+test.for(distinctCases(RELEASES.slice(3), programsOf))(
+  'the assertions of $file $numbers of $release hold',
+  { tags: 'full' },
+  async ({ code }) => {
     expect(code).toMatch(/\bassert\./);
     await expect(runProgram(code)).resolves.toBeUndefined();
-  });
-});
+  },
+);

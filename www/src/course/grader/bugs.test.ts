@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { fixture, type Release } from '../../../testing/examples.js';
+import { distinctCases } from '../../../testing/distinct.js';
+import { fixture, RELEASES, type Release } from '../../../testing/examples.js';
 import { describeSample } from '../../../testing/sample.js';
 import { grade } from './grade.js';
 import { record } from './record.js';
@@ -61,14 +62,11 @@ test.each([
 const failuresOf = (release: Release) =>
   Object.entries<{ trial: Trial; code: string; hash: string }>(JSON.parse(fixture(release, 'failures.json')));
 
-test.for(['d11af528', 'd829e1a7', 'a66137fe', '53a2d8c0', '1a5f9a50', 'd17e570c', '9632b105', '1a76faa2'] as const)(
-  'a failure or note of %s keeps its hash',
-  { tags: 'full' },
-  (release) => {
-    for (const [id, { trial, code, hash }] of failuresOf(release))
-      expect.soft(replay(plantedBug(id), trial).failure, id).toMatchObject({ code, hash });
-  },
-);
+test('a failure or note of 0.1.4 and later keeps its hash', { tags: 'full' }, () => {
+  const cases = distinctCases(RELEASES.slice(4), (release) => failuresOf(release).map(([id, one]) => ({ id, ...one })));
+  for (const { release, id, trial, code, hash } of cases)
+    expect.soft(replay(plantedBug(id), trial).failure, `${id} of ${release}`).toMatchObject({ code, hash });
+});
 
 test('a failure or note of 0.1.3 keeps its hash', { tags: 'full' }, () => {
   for (const [id, { trial, code, hash }] of failuresOf('e11a81e3')) {
