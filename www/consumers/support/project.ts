@@ -6,6 +6,7 @@ import { cp, mkdtemp, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { inject, onTestFinished } from 'vitest';
 import { ask, CommandFailed, run } from '../../../tools/scripts/build/run.mjs';
+import { INSTALL, MANIFEST } from './tarball.js';
 
 /** Nothing tells the tools that they run inside a test. They send no telemetry and look for no updates. */
 const ENV = {
@@ -31,7 +32,7 @@ export class Project {
   /** A new project with the files of a folder of `apps/`, and no packages. */
   static async create(app?: string): Promise<Project> {
     const project = new Project(await mkdtemp(join(inject('scratch'), 'project-')));
-    await writeFile(project.at('package.json'), '{ "private": true, "type": "module" }');
+    await writeFile(project.at('package.json'), MANIFEST);
     if (app) await cp(join(import.meta.dirname, '../apps', app), project.folder, { recursive: true });
     return project;
   }
@@ -39,14 +40,8 @@ export class Project {
   /** A new project in which the tarball and these tools are installed. */
   static async with(tools: string[], app?: string): Promise<Project> {
     const project = await Project.create(app);
-    await project.run('npm', [
-      'install',
-      '--ignore-scripts',
-      '--prefer-offline',
-      '--no-audit',
-      inject('tarball'),
-      ...tools,
-    ]);
+    if (tools.length > 0) await project.run('npm', [...INSTALL, inject('tarball'), ...tools]);
+    else await cp(inject('installed'), project.folder, { recursive: true, verbatimSymlinks: true });
     return project;
   }
 

@@ -49,7 +49,9 @@ export function useSite(): Site {
     await (await shared()).home.tidy(hasFailed);
   });
   // A tab that crashes closes Firefox, which would fail the tests of all later files.
-  if (browserName === 'firefox') afterAll(closeShared);
+  afterAll(async () => {
+    if (!site.browser?.isConnected()) await closeShared();
+  });
   return site;
 }
 
