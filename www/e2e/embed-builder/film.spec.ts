@@ -71,16 +71,67 @@ test('a GIF marks the commands that its logs have no room for', async () => {
   await expect(texts()).resolves.toContain('…');
 });
 
+type Box = [x: number, y: number, width: number, height: number];
+
+/** Where each text that is painted on a canvas from here on was last painted. */
+async function watchBoxes(page: Page): Promise<() => Promise<Record<string, Box>>> {
+  const boxes = await page.evaluateHandle(() => {
+    const seen: Record<string, Box> = {};
+    const { prototype } = OffscreenCanvasRenderingContext2D;
+    const { fillText } = prototype;
+    prototype.fillText = function (text, x, y) {
+      const size = this.measureText(text);
+      const corner = { x: x - size.actualBoundingBoxLeft, y: y - size.actualBoundingBoxAscent };
+      const { x: left, y: top } = this.getTransform().transformPoint(corner);
+      seen[text] = [left, top, size.width, size.actualBoundingBoxAscent + size.actualBoundingBoxDescent];
+      fillText.call(this, text, x, y);
+    };
+    return seen;
+  });
+  return () => boxes.jsonValue();
+}
+
+/** The brightness of each pixel of a box, in the first and in the last frame of a GIF. */
+function brightnessIn(page: Page, bytes: Buffer, box: Box): Promise<number[][]> {
+  return page.evaluate(
+    async ({ base64, box }) => {
+      const data = Uint8Array.from(atob(base64), (c) => c.charCodeAt(0));
+      const decoder = new ImageDecoder({ type: 'image/gif', data });
+      await Promise.all([decoder.tracks.ready, decoder.completed]);
+      const frames = [];
+      for (const frameIndex of [0, (decoder.tracks.selectedTrack?.frameCount ?? 0) - 1]) {
+        const { image } = await decoder.decode({ frameIndex });
+        const canvas = new OffscreenCanvas(image.displayWidth, image.displayHeight);
+        const pen = canvas.getContext('2d') as OffscreenCanvasRenderingContext2D;
+        pen.drawImage(image, 0, 0);
+        image.close();
+        const pixels = [...new Uint32Array(pen.getImageData(...box).data.buffer)];
+        frames.push(pixels.map((pixel) => (pixel & 255) + ((pixel >> 8) & 255) + ((pixel >> 16) & 255)));
+      }
+      return frames;
+    },
+    { base64: bytes.toString('base64'), box },
+  );
+}
+
 test('the frames of a film have hatched and pale entries', async () => {
-  const { page } = await builder({ script: 'servers 3\nelect S1\nisolate S1\nwrite x = 1\nelect S2\n> Two.' });
-  const figure = page.locator('raft-playground:not(.loading)');
-  await figure.locator('.entry.conflict').waitFor();
-  const svg = await figure.evaluate((node: RaftPlayground) => node.poster());
-  expect(svg).toMatch(/d="(M[\d. ]+L[\d. ]+){4,}"/);
-  const colours = await figure
-    .locator('.entry.term-1')
-    .evaluateAll((all) => all.map((one) => getComputedStyle(one).backgroundColor));
-  expect(new Set(colours).size).toBe(2);
+  const script = 'servers 3\nelect S1\nwrite a = 1\nisolate S1\nwrite b = 2\n> One.\nelect S2\n> Two.';
+  const { page } = await builder({ script: `show logs caption\n${script}`, start: '1', end: '2' });
+  const watched = await watchBoxes(page);
+  const { bytes } = await saved(button(page, 'gif'));
+  const boxes = await watched();
+  /** An entry's fill at the first caption, and the share of that fill which is darker at the second. */
+  const lookOf = async (command: string) => {
+    const [first = [], last = []] = await brightnessIn(page, bytes, boxes[command] ?? expect.unreachable(command));
+    const fill = Math.max(...first);
+    const later = last.filter((_, i) => first[i] === fill);
+    return { fill, striped: later.filter((brightness) => brightness < fill - 10).length / later.length };
+  };
+  const [committed, conflicting] = [await lookOf('a=1'), await lookOf('b=2')];
+  expect(conflicting.fill, 'an uncommitted entry is paler').toBeGreaterThan(committed.fill + 10);
+  expect(committed.striped).toBe(0);
+  expect(conflicting.striped).toBeGreaterThan(0.1);
+  expect(conflicting.striped).toBeLessThan(0.7);
 });
 
 test('the film of a run that went on ends on its last caption', async () => {

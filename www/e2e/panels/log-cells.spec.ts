@@ -23,21 +23,38 @@ async function openFigure(source: string, attributes: Record<string, string> = {
 const commandsOf = (page: Page, server: number) =>
   page.locator(`[data-at^="${server}:"] .entry-text`).allTextContents();
 
+/** For each server, where the boxes that are painted in each of its first cells begin and end, from left to right. */
+const paintedSpans = (page: Page, indexes: number[]) =>
+  page.locator('main > [layout="lesson"] [data-at]').evaluateAll((cells, indexes) => {
+    const isPainted = (node: Element) => {
+      const { backgroundColor, borderTopColor, borderTopWidth } = getComputedStyle(node);
+      const none = 'rgba(0, 0, 0, 0)';
+      return backgroundColor !== none || (borderTopWidth !== '0px' && borderTopColor !== none);
+    };
+    const spanOf = (server: number, index: number) => {
+      const cell = cells.find((one) => one.getAttribute('data-at') === `${server}:${index}:${index}`);
+      const boxes = [...(cell?.querySelectorAll('*') ?? [])]
+        .filter((node) => node.textContent?.trim() && isPainted(node))
+        .map((node) => node.getBoundingClientRect());
+      return { left: Math.min(...boxes.map(({ left }) => left)), right: Math.max(...boxes.map(({ right }) => right)) };
+    };
+    return [1, 2, 3, 4, 5].map((server) => indexes.map((index) => spanOf(server, index)));
+  }, indexes);
+
 test.each([390, 1366])('at %i px, equal logs line up although some have overwritten entries', async (width) => {
   const { page } = await site.visit('learn/figure-8.html#step=6', { ...PHONE, viewport: { width, height: 664 } });
-  const rows = page.locator('main > [layout="lesson"] .log-view tbody tr');
-  await rows.locator('[data-at="1:3:3"] .overwritten').waitFor();
-  const layouts = () =>
-    rows.evaluateAll((all) =>
-      all.map((row) =>
-        [...row.querySelectorAll('.entry:not(.blank)')]
-          // An entry shares its cell with the one that it replaced, so only its start is the same.
-          .map((entry) => Math.round(entry.getBoundingClientRect().left))
-          .join(' '),
-      ),
-    );
-  await expect.poll(layouts).toHaveLength(5);
-  await expect.poll(async () => [...new Set(await layouts())]).toHaveLength(1);
+  const textAt = (at: string) => page.locator(`main > [layout="lesson"] [data-at="${at}"]`).innerText();
+  // S1 shows the entry that it lost beside the one that all logs have.
+  await expect.poll(async () => (await textAt('1:3:3')).length - (await textAt('5:3:3')).length).toBeGreaterThan(0);
+
+  const logs = await paintedSpans(page, [1, 2, 3]);
+  const plain = logs.at(-1) ?? [];
+  const offsets = logs.flatMap((log) =>
+    log.flatMap(({ left, right }, i) => [left - Number(plain[i]?.left), right - Number(plain[i]?.right)]),
+  );
+  expect(Math.max(...offsets.map(Math.abs))).toBeLessThanOrEqual(2);
+  const gaps = plain.slice(1).map(({ left }, i) => left - Number(plain[i]?.right));
+  expect(Math.max(...gaps) - Math.min(...gaps), 'an overwritten entry leaves no hole').toBeLessThanOrEqual(2);
 });
 
 test.each([
