@@ -51,6 +51,6 @@ function testsOf(file) {
   if (file.endsWith('.spec.ts')) return [file];
   if (file.endsWith('.test.ts')) return [];
   const folders = Object.keys(BROWSER_TESTS).filter((folder) => file.startsWith(`${folder}/`));
-  const [nearest] = folders.sort((a, b) => b.length - a.length);
+  const [nearest = ''] = folders.sort((a, b) => b.length - a.length);
   return BROWSER_TESTS[nearest] ?? [];
 }

@@ -18,8 +18,8 @@ const NEXTEST_TEST = /^ *(?:PASS|FAIL) \[ *([\d.]+)s\] (?:\(.*?\) )?(\S+(?: \S+(
 export function slowestFiles(output) {
   /** @type {Map<string, number>} */
   const times = new Map();
-  for (const [, file, ms] of output.matchAll(VITEST_FILE)) times.set(file, Number(ms));
-  for (const [, seconds, module] of output.matchAll(NEXTEST_TEST))
+  for (const [, file = '', ms] of output.matchAll(VITEST_FILE)) times.set(file, Number(ms));
+  for (const [, seconds, module = ''] of output.matchAll(NEXTEST_TEST))
     times.set(module, (times.get(module) ?? 0) + 1000 * Number(seconds));
   return [...times]
     .sort(([, a], [, b]) => b - a)
