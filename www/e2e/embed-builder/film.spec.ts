@@ -62,13 +62,13 @@ async function watchTexts(page: Page): Promise<() => Promise<string[]>> {
   return () => texts.jsonValue();
 }
 
-test('a GIF marks the commands that its logs have no room for', async () => {
+test('a GIF marks the columns that its logs have no room for', async () => {
   const writes = Array.from({ length: 12 }, (_, i) => `write account${i} = ${1000 + i}`).join('\n');
   const script = `servers 5\nelect S1\n${writes}\n> Written.\nwait 10ms\n> Later.`;
   const { page } = await builder({ script, start: '1', end: '2' });
   const texts = await watchTexts(page);
   await saved(button(page, 'gif'));
-  await expect(texts()).resolves.toContain('…');
+  await expect(texts()).resolves.toContain('‹');
 });
 
 type Box = [x: number, y: number, width: number, height: number];
@@ -91,7 +91,7 @@ async function watchBoxes(page: Page): Promise<() => Promise<Record<string, Box>
   return () => boxes.jsonValue();
 }
 
-/** The brightness of each pixel of a box, in the first and in the last frame of a GIF. */
+/** The brightness of each pixel of a box, in the first and in the last frame of a GIF's film, which follows its still. */
 function brightnessIn(page: Page, bytes: Buffer, box: Box): Promise<number[][]> {
   return page.evaluate(
     async ({ base64, box }) => {
@@ -99,7 +99,7 @@ function brightnessIn(page: Page, bytes: Buffer, box: Box): Promise<number[][]> 
       const decoder = new ImageDecoder({ type: 'image/gif', data });
       await Promise.all([decoder.tracks.ready, decoder.completed]);
       const frames = [];
-      for (const frameIndex of [0, (decoder.tracks.selectedTrack?.frameCount ?? 0) - 1]) {
+      for (const frameIndex of [1, (decoder.tracks.selectedTrack?.frameCount ?? 0) - 1]) {
         const { image } = await decoder.decode({ frameIndex });
         const canvas = new OffscreenCanvas(image.displayWidth, image.displayHeight);
         const pen = canvas.getContext('2d') as OffscreenCanvasRenderingContext2D;
@@ -148,7 +148,7 @@ test('the film of a run that went on ends on its last caption', async () => {
   expect(painted).not.toContain('Earlier');
 });
 
-test('a GIF plays from start to end, holds its captions, and is the same each time', { tags: 'quick' }, async () => {
+test('a GIF begins with its opening caption, plays from start to end, holds its captions, and is the same each time', { tags: 'quick' }, async () => {
   const { page, problems } = await builder(SHORT);
   const texts = await watchTexts(page);
   const { name, bytes } = await saved(button(page, 'gif'));
@@ -157,7 +157,8 @@ test('a GIF plays from start to end, holds its captions, and is the same each ti
   const captions = new Set((await texts()).filter((text) => text.endsWith('.')));
   expect([...captions]).toEqual(['Elected.', '<b>Written</b> & committed.']);
 
-  const frames = await decodeGif(page, bytes);
+  const [still, ...frames] = await decodeGif(page, bytes);
+  expect(still).toEqual(frames.at(-1));
   const first = frames[0];
   const last = frames.at(-1);
   expect(first).toMatchObject({ width: 680, height: 336, ms: 1_600 });
@@ -188,7 +189,7 @@ test('a GIF counts its captions, and its title adds as many lines as it needs', 
   const title = `A <b>long</b> title${' that goes on'.repeat(7)}`;
   const plain = await filmOf(`title ${title}`);
   expect(plain.height).toBe(336);
-  expect(plain.texts.filter((text) => / of \d|title/.test(text))).toEqual(['2 of 3', '3 of 3']);
+  expect(plain.texts.filter((text) => / of \d|title/.test(text))).toEqual(['3 of 3', '2 of 3']);
   expect(plain.texts).toContain('Logs');
 
   const titled = await filmOf(`title ${title}\nshow title ring logs caption`);

@@ -33,7 +33,7 @@ const PAGES: Record<string, [tag: string, effects: Effect[]]> = {
       ['font-serif', 'p.caption', 'font-family'],
       ['leader', '.server.leader .shape', 'fill'],
       ['follower', '.server.follower .shape', 'fill'],
-      ['on-role', '.dot.leader', 'color'],
+      ['on-role', '.server.leader .name', 'fill'],
     ],
   ],
   'the full element': [

@@ -44,7 +44,7 @@ test('a baked figure explains a message, a timer and an entry without the engine
   const block = `<main><h1>Post</h1><pre><code class="language-raft">${lines(STORY)}</code></pre></main>`;
   const { page, problems } = await site.visit(await bakePost(host, block), { reducedMotion: 'reduce' });
   const figure = page.locator('raft-playground');
-  const message = figure.getByRole('button', { name: /AppendEntries.*to Bob/ }).first();
+  const message = figure.getByRole('button', { name: /AppendEntries.*to Bob.*entries/ }).first();
   await message.waitFor();
   const box = await figure.boundingBox();
   expect(host.requests.join()).not.toContain('tooltip');
