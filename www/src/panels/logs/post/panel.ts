@@ -45,7 +45,7 @@ export const mount = (context: PanelContext<CoreStrings>): RunPanel => new PostL
 
 class PostLogs implements RunPanel {
   readonly #context: PanelContext<CoreStrings>;
-  readonly #resize = new ResizeObserver(() => this.#remeasure());
+  readonly #resize = new ResizeObserver(() => this.#onResize());
   #size: { width: number; height: number; measure: Measure } | undefined;
   #history: { run: Run; of: unknown; history: LogHistory } | undefined;
   #read: { inputs: unknown[]; logs: StoryLogs } | undefined;
@@ -63,7 +63,7 @@ class PostLogs implements RunPanel {
   constructor(context: PanelContext<CoreStrings>) {
     this.#context = context;
     context.root.classList.add('post-logs');
-    this.#resize.observe(context.root);
+    this.#resize.observe(context.root, { box: 'border-box' });
     document.fonts.addEventListener('loadingdone', this.#remeasure);
   }
 
@@ -71,6 +71,14 @@ class PostLogs implements RunPanel {
     this.#size = undefined;
     this.#context.invalidate();
   };
+
+  /** Draws before the browser paints the new size. That may add or remove a scrollbar, so the next frame measures again. */
+  #onResize(): void {
+    const { run } = this.#context.store;
+    this.#size = undefined;
+    if (run) this.update(run);
+    this.#remeasure();
+  }
 
   readonly figure = (): Element | null => (this.#shown ? this.#context.root : null);
 
@@ -120,8 +128,12 @@ class PostLogs implements RunPanel {
     const story = !store.moves?.count && known && isRecorded(known) ? known : null;
     const names = frame.servers.map(({ id }) => context.t.serverName(id)).join();
     const source = [run, story, standingMarks(run, story, context.highlight).join(), names];
-    if (!this.#read || !(store.moves?.count || isSame(source, this.#read.inputs)))
-      this.#read = { inputs: source, logs: readStoryLogs(run, story, context) };
+    if (!this.#read || !(store.moves?.count || isSame(source, this.#read.inputs))) {
+      const read = readStoryLogs(run, story, context);
+      // Without a story, the roles to come are unknown.
+      const longest = story ? [] : [context.t.logs.roleInTerm(context.t.cluster.oldLeader, 10)];
+      this.#read = { inputs: source, logs: { ...read, roles: new Set([...read.roles, ...longest]) } };
+    }
     const { logs } = this.#read;
     const { measure, ...size } = this.#size as NonNullable<ReturnType<typeof sizeOf>>;
     const drawn = store.moves?.changesMembership ? frame.servers : drawnServers(frame, readMembership(run));
