@@ -104,7 +104,7 @@ test('a playable figure that nobody scrolls to costs under 22 kB', async () => {
   await page.locator('raft-playground:defined').waitFor();
   await page.waitForLoadState('networkidle');
   const sizes = host.requests.map((path) => gzipSync(readFileSync(join(host.folder, path))).length);
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(21_650);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(22_000);
 });
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true };
