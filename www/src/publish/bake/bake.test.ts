@@ -363,7 +363,9 @@ describe('the files of a page', () => {
     ['', 0],
   ] as const)('a poster with the option "%s" has %i targets for taps', async ([option, count]) => {
     const { document, generated } = await bake(HEAD + fence(`servers 3\n${option}\nelect S1`));
-    expect(all(document, '[data-tap][tabindex="-1"]')).toHaveLength(count);
+    // The ring is drawn once for wide figures and once for narrow ones.
+    for (const drawing of ['svg:first-child', 'svg:last-child'])
+      expect(all(document, `${drawing} [data-tap][tabindex="-1"]`)).toHaveLength(count);
     const sheet = Buffer.from(generated.get('baked.css') ?? []).toString();
     expect(sheet.includes('[data-tap]')).toBe(count > 0);
     expect(sheet).toMatch(/^[ -~]+$/);
@@ -472,7 +474,8 @@ describe('the poster', () => {
 
   test('follows `start`, `show` and the language', async () => {
     const { document } = await bake(HEAD + fence(`start 1\nshow logs caption\nlang zh\n${SPLIT}`));
-    expect(texts(document, 'title,.raft-caption')).toEqual(['各日志条目的任期。A：1。B：1。C：1。', 'One.']);
+    const logs = '各日志条目的任期。A：1。B：1。C：1。';
+    expect(texts(document, 'title,.raft-caption')).toEqual([logs, logs, 'One.']);
   });
 
   test('of a comparison has both runs', async () => {
