@@ -42,7 +42,7 @@ testSample<[string, Record<string, number>]>([
   ['servers 4; elect S1; remove S4', { Follower: 3, removed: 1 }],
   ['servers 4; elect S1; remove S4; crash S1 S2 S3; restart S1', { removed: 1 }],
   ['servers 4; elect S1; remove S4; add S4 as learner', { removed: 0, Learner: 1 }],
-  ['servers 3; elect S1; write x = 1; demote S2 nowait; highlight quorums', { 'counted for #2': 2 }],
+  ['servers 3; elect S1; write x = 1; demote S2 nowait; highlight quorums', { 'counted for #2': 1, 'in both': 1 }],
   [
     'servers 3; elect S1; isolate S1; remove S3 nowait; elect S2; heal; wait 300ms; highlight S1#2',
     { 'Entry 2 (remove S3': 1 },

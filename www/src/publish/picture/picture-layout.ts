@@ -6,6 +6,7 @@ import type { TextMark } from '../../ui/graphics/marks.js';
 import { sentences } from '../poster/alternative.js';
 import { type Block, centred, chip, column, EMPTY, flow, isDrawn, padded, paragraph, row } from '../poster/blocks.js';
 import type { Still } from '../poster/moment.js';
+import { widthForVoters } from '../poster/ring/ring.js';
 import { statusOf } from '../poster/status.js';
 import { BOLD, type Scene } from '../poster/view.js';
 import { GAP, paintersOf, WIDTH, WIDTH_ALONE } from '../poster/views.js';
@@ -82,7 +83,7 @@ function viewsOf(scene: Scene, figure: FigureOptions): Arrangement {
     const ringWidth = Math.min(scene.isPanel && half >= MIN_RING ? half : room, WIDTH_ALONE);
     let top = column([drawRing?.(ringWidth) ?? EMPTY, drawSide?.(room) ?? EMPTY], GAP);
     if (drawRing && drawSide && half >= MIN_RING) {
-      const left = drawRing(Math.min(half, WIDTH_ALONE));
+      const left = drawRing(Math.min(Math.max(half, widthForVoters(scene, ringWidth)), WIDTH_ALONE));
       const rest = room - VIEW_GAP - left.width;
       if (canShare(drawSide, rest, room)) {
         const beside = row([left, drawSide(rest)], VIEW_GAP);

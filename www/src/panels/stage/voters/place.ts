@@ -5,6 +5,8 @@ import type { Box, Size } from '../labels/placement.js';
 
 /** The table leaves room for the buttons beside it. */
 const MAX_WIDTH = 440;
+/** It is at least this much narrower than the stage. */
+export const TABLE_INSET = 2;
 
 /** The table keeps its size when the cluster is scaled down, so it has a `scale` of its own. `isRound` is for the Sandbox. */
 export function placeVoterTable<T extends Size>(
@@ -14,7 +16,7 @@ export function placeVoterTable<T extends Size>(
   isRound = false,
 ): { drawn: T; left: number; top: number; scale: number; box: Box } {
   const scale = 1 / Math.min(1, ringScale);
-  const drawn = draw(Math.min((beside || width) / scale - 2, MAX_WIDTH));
+  const drawn = draw(Math.min((beside || width) / scale - TABLE_INSET, MAX_WIDTH));
   const size = { width: drawn.width * scale, height: drawn.height * scale };
   const footer = isRound ? FOOTER * scale : footerHeight(width, hasFooter, true);
   const top = height - footer - size.height - (beside ? 8 : 1);

@@ -16,7 +16,7 @@ import { Losses } from '../../../panels/stage/messages/losses.js';
 import { buildScene, planOf, type SceneState, type StageScene } from '../../../panels/stage/scene.js';
 import { sharedLines, spokenValues } from '../../../panels/stage/states.js';
 import { voterFacts } from '../../../panels/stage/voters/facts.js';
-import { placeVoterTable } from '../../../panels/stage/voters/place.js';
+import { placeVoterTable, TABLE_INSET } from '../../../panels/stage/voters/place.js';
 import { rowsIn, tableHeight, voterGroups } from '../../../panels/stage/voters/room.js';
 import { drawVoterTable } from '../../../panels/stage/voters/table.js';
 import { markersOf } from '../../../state/queries/marker-feed.js';
@@ -55,26 +55,33 @@ function stateOf(scene: Scene, isPicture: boolean): SceneState {
   };
 }
 
+/** The height and the painter of the voter table, if the scene has one. */
+function votersOf({ run, t, highlight, room }: Scene) {
+  const [frame, membership] = [run.frame(), readMembership(run)];
+  const groups = voterGroups(frame, membership, reveals(highlight, 'configuration'), Boolean(room?.table));
+  if (groups.length === 0) return undefined;
+  const style = { t, palette: LIGHT, measure, servers: frame.header.servers };
+  const draw = (width: number) => drawVoterTable(voterFacts(run, membership, groups), width, style);
+  return { height: tableHeight(rowsIn(groups)), draw };
+}
+
+/** The width that a ring needs to show its voter table as fully as it would at the width `most`. */
+export const widthForVoters = (scene: Scene, most: number): number =>
+  (votersOf(scene)?.draw(most - TABLE_INSET).width ?? 0) + TABLE_INSET;
+
 /** The scene of a figure's ring in a view of this size. Without `height`, it is that of a picture. */
 export function ringScene(scene: Scene, width: number, height?: number) {
-  const { run, t, highlight, room } = scene;
+  const { run, t, room } = scene;
   const state = stateOf(scene, height === undefined);
-  const { frame, membership } = state;
-  const groups = voterGroups(frame, membership, reveals(highlight, 'configuration'), Boolean(room?.table));
-  const below = Math.max(room?.table ?? 0, tableHeight(rowsIn(groups)));
-  const names = serverNames(frame.header.servers, t);
+  const voters = votersOf(scene);
+  const below = Math.max(room?.table ?? 0, voters?.height ?? 0);
+  const names = serverNames(state.frame.header.servers, t);
   const plan = planOf(state, { width, height: 0 }, names, room ? laterServers(run) : [], below);
   const least = minimumSize(plan.groups.flat().length, width);
   const size =
     height === undefined ? { width: Math.max(width, least.width), height: least.height + below } : { height };
   const geometry = layOutInPost({ ...plan, ...size });
-  const style = { t, palette: LIGHT, measure, servers: frame.header.servers };
-  const table =
-    groups.length > 0
-      ? placeVoterTable(geometry, plan.hasFooter, (px) =>
-          drawVoterTable(voterFacts(run, membership, groups), px, style),
-        )
-      : undefined;
+  const table = voters && placeVoterTable(geometry, plan.hasFooter, voters.draw);
   const stage = buildScene(state, { geometry, t, measure, controls: table ? [table.box] : [], heal: null });
   return { state, stage, table };
 }
