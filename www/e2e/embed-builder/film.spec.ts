@@ -148,7 +148,9 @@ test('the film of a run that went on ends on its last caption', async () => {
   expect(painted).not.toContain('Earlier');
 });
 
-test('a GIF begins with its opening caption, plays from start to end, holds its captions, and is the same each time', { tags: 'quick' }, async () => {
+test('a GIF begins with its opening caption, plays from start to end, holds its captions, and is the same each time', {
+  tags: 'quick',
+}, async () => {
   const { page, problems } = await builder(SHORT);
   const texts = await watchTexts(page);
   const { name, bytes } = await saved(button(page, 'gif'));
