@@ -172,7 +172,7 @@ test("the dialog's iframe takes the figure's height; a sandboxed one fits it, or
     const post = code.replace(/height="\d+"/, `height="400" ${sandbox}`).replace(/height:\d+px/, 'height:400px');
     const { page } = await site.visit(blog.publish(post, { 'raft/vote.html': html }), { viewport: PHONE });
     const figure = page.frameLocator('iframe').locator('raft-playground');
-    if (sandbox === 'sandbox') await figure.locator('.raft-poster svg').first().waitFor();
+    if (sandbox === 'sandbox') await figure.locator('.raft-poster svg:visible').first().waitFor();
     else {
       await caption(figure, 'Elected.');
       await expect.poll(() => figure.evaluate((node) => Math.abs(innerHeight - node.clientHeight))).toBeLessThan(2);
@@ -258,7 +258,7 @@ test('an edited file plays if it can, and otherwise says where to edit it', asyn
       .getByRole('alert')
       .filter({ hasText: /its file was changed.*Embed page/ })
       .waitFor();
-    await figure.locator('.raft-poster svg').first().waitFor();
+    await figure.locator('.raft-poster svg:visible').first().waitFor();
     await expect.poll(() => page.getByRole('alert').count()).toBe(1);
   }
   const { page, figure } = await open(html.replace('<raft-playground ', '<raft-playground loop '));
