@@ -79,7 +79,7 @@ pub enum MembershipError {
     },
     /// A server must catch up before it may vote (dissertation §4.2.1).
     #[error(
-        "S{node} has caught up to {match_index} of {last_index}; add it as a learner and wait until it has caught up"
+        "S{node} must be a learner that is caught up and responds in time (match index {match_index} of {last_index})"
     )]
     NotCaughtUp {
         /// The server.

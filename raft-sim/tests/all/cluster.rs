@@ -159,6 +159,19 @@ fn without_group_commit_every_write_waits_its_turn() {
     assert_eq!((durable_after(true), durable_after(false)), (5, 3));
 }
 
+/// Goal: a learner that has every entry but does not answer is refused, and the reason does not say that it lacks any.
+#[test]
+fn a_silent_learner_gets_no_vote() {
+    let (mut timeline, _) = led(ClusterConfig { spares: 2, ..ClusterConfig::of(1, 6) });
+    timeline.act(&change(Membership::AddLearner { add_learner: 2 })).unwrap();
+    wait(&mut timeline, 600);
+    timeline.act(&Action::Crash { server: 2, lose_unsynced: false }).unwrap();
+    wait(&mut timeline, 2_000);
+    timeline.act(&change(Membership::AddVoter { add_voter: 2 })).unwrap();
+    let reason = "S2 must be a learner that is caught up and responds in time (matchIndex 2 of 2)";
+    assert!(has_event(&timeline, "refused", reason));
+}
+
 /// Goal: a spare joins as a learner, catches up and votes; a change that the core refuses is an event with its reason.
 #[test]
 fn a_spare_joins_and_votes() {
@@ -167,7 +180,7 @@ fn a_spare_joins_and_votes() {
     assert!(timeline.world().servers()[3].node().unwrap().log().last_index().0 == 0);
     assert!(holds(&timeline, r#"{"type":"converged"}"#), "a spare is no member");
     timeline.act(&change(Membership::AddVoter { add_voter: 4 })).unwrap();
-    assert!(has_event(&timeline, "refused", "S4 has only 0"));
+    assert!(has_event(&timeline, "refused", "S4 must be a learner"));
     let outcome = timeline.act(&change(Membership::AddLearner { add_learner: 4 })).unwrap();
     assert_eq!(outcome.index, Some(2));
     wait(&mut timeline, 500);

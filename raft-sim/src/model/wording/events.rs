@@ -178,7 +178,8 @@ tables! {
             => "the membership change at index {index} is still in progress; wait until it completes";
         nothingCommitted { term: Term } => "the leader has not committed an entry in term {term} yet; wait until it has";
         notCaughtUp { node: NodeId, matchIndex: LogIndex, lastIndex: LogIndex }
-            => "S{node} has only {matchIndex} of {lastIndex} entries; add it as a learner and wait until it catches up";
+            => "S{node} must be a learner that is caught up and responds in time \
+            (matchIndex {matchIndex} of {lastIndex})";
         nothingToChange {} => "the configuration would not change";
         notAMember { node: NodeId } => "this change does not apply to S{node} in the current configuration";
         noVoters {} => "no voter would be left";

@@ -101,7 +101,7 @@ export const ENGLISH = {
     readsBusy: "{limit} reads are pending; try again when some are answered",
     changePending: "the membership change at index {index} is still in progress; wait until it completes",
     nothingCommitted: "the leader has not committed an entry in term {term} yet; wait until it has",
-    notCaughtUp: "S{node} has only {matchIndex} of {lastIndex} entries; add it as a learner and wait until it catches up",
+    notCaughtUp: "S{node} must be a learner that is caught up and responds in time (matchIndex {matchIndex} of {lastIndex})",
     nothingToChange: "the configuration would not change",
     notAMember: "this change does not apply to S{node} in the current configuration",
     noVoters: "no voter would be left",

@@ -26,7 +26,7 @@ const REFUSED: { [K in keyof Refusals]: (numbers: Refusals[K]) => string } = {
   changePending: ({ index }) => `索引 ${index} 处的成员变更尚未完成；请等待它结束`,
   nothingCommitted: ({ term }) => `Leader 在任期 ${term} 还没有提交过日志；请稍后重试`,
   notCaughtUp: ({ node, matchIndex, lastIndex }) =>
-    `S${node} 只复制到索引 ${matchIndex}，而日志已到 ${lastIndex}；请先把它添加为 Learner，等它追上`,
+    `S${node} 必须先是已追上日志且能及时响应的 Learner（matchIndex 为 ${matchIndex}，日志已到 ${lastIndex}）`,
   nothingToChange: () => '配置没有变化',
   notAMember: ({ node }) => `在当前配置下不能对 S${node} 做这项变更`,
   noVoters: () => '变更后将没有投票成员',
