@@ -6,7 +6,7 @@ lessons: [rejoining-disrupts]
 without: preVote
 brief:
   en: This cluster has no pre-vote, and its election timers run by themselves. You may only unplug one follower and plug it in again. S1 keeps its majority all the time. Make it step down anyway.
-  zh: 这个集群没有预投票（pre-vote），选举计时器照常运行。你只能拔掉一个 Follower 的网线，再插回去。S1 始终连着多数派，请设法让它退位。
+  zh: 这个集群没有预投票（pre-vote），选举定时器照常运行。你只能拔掉一个 Follower 的网线，再插回去。S1 始终连着多数派，请设法让它退位。
 start:
   scenario:
     cluster:

@@ -6,7 +6,7 @@ lessons: [case-partial-partition, isolated-leader]
 without: checkQuorum
 brief:
   en: S5 is down, and the timers run by themselves. With pre-vote and vote stickiness, a server that hears a leader supports no other. Without check-quorum, a leader never gives up. Stop all commits, although three servers can still talk to each other.
-  zh: S5 已宕机，选举计时器照常运行。集群开启了预投票和投票粘性：能听到 Leader 的节点不会支持别人。但它没有 check-quorum，Leader 从不主动退位。请在仍有三个节点互相连通的情况下，让集群无法提交。
+  zh: S5 已宕机，选举定时器照常运行。集群开启了预投票和投票粘性：能听到 Leader 的节点不会支持别人。但它没有 check-quorum，Leader 从不主动退位。请在仍有三个节点互相连通的情况下，让集群无法提交。
 start:
   scenario:
     cluster:

@@ -34,7 +34,7 @@ goal:
         zh: 它们超时了，只是预投票被拒绝
         reason:
           en: They never time out. Each heartbeat resets their election timers.
-          zh: 它们根本不会超时，每次心跳都会重置选举计时器。
+          zh: 它们根本不会超时，每次心跳都会重置选举定时器。
   - limit: 2
     of: [mend]
     en: Reconnect at most two links.

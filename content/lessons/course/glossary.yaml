@@ -93,7 +93,7 @@
   zh:
     term: 多数派
     also: [过半, 法定人数, quorum]
-    text: 超过半数的投票节点，例如 5 个中的 3 个。任意两个多数派至少有一个公共节点。
+    text: 超过半数的投票成员，例如 5 个中的 3 个。任意两个多数派至少有一个公共节点。
 
 - id: heartbeat
   lesson: first-election

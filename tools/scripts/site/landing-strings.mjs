@@ -99,7 +99,7 @@ const zh = {
     title: '把集群嵌入文章',
     note: '写几行文字描述场景，读者就能动手操作。',
     manual: '如何嵌入',
-    action: '编辑这张图',
+    action: '编辑交互图',
     result: '生成的交互图',
     caption: 'S2 接任 Leader，写入没有丢失。',
     picture: 'S1 已宕机。S2 是任期 2 的 Leader，日志里有 x = 1。',

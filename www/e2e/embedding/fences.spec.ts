@@ -301,7 +301,7 @@ test('an element whose child script was stripped is a free cluster', async () =>
 
 test.each([
   ['en', '', 'Markdown has put this figure’s end tag into a paragraph'],
-  ['zh', '<a href="embed.html">Open</a> ', 'Markdown 把这张图的结束标签放进了段落'],
+  ['zh', '<a href="embed.html">Open</a> ', 'Markdown 把这张交互图的结束标签放进了段落'],
 ])('an element that Markdown has left open says so in %s, and hides nothing', async (lang, fallback, message) => {
   const open = `<raft-playground show="ring"><script type="text/raft">elect S1</script>\n<p>${fallback}</raft-playground></p>`;
   const sheet = '<link rel="stylesheet" href="raft-playground.css">';

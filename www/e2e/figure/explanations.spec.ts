@@ -71,8 +71,8 @@ test('a baked figure explains a message, a timer and an entry without the engine
 test('a tap explains, in Chinese and inside a narrow figure, and a tap elsewhere closes', async () => {
   const { page, figure } = await open(STORY, { lang: 'zh' }, PHONE);
   for (const [mark, text] of [
-    ['[data-server="1"]', /^心跳计时器/],
-    ['[data-server="2"]', /^选举计时器.*Bob/],
+    ['[data-server="1"]', /^心跳定时器/],
+    ['[data-server="2"]', /^选举定时器.*Bob/],
     ['[data-at="3:1:1"]', /^Carol 的日志条目 1/],
   ] as const) {
     await tap(figure.locator(mark));

@@ -8,8 +8,9 @@ const en = {
     'Markdown has put this figure’s end tag into a paragraph, so the element never closes. Write the scenario in a fenced raft block or in the attribute source.',
 };
 const zh: typeof en = {
-  notLoaded: '无法加载这张图，请刷新页面后重试。',
-  unclosed: 'Markdown 把这张图的结束标签放进了段落，导致元素没有闭合。请改用 raft 代码块，或把场景写在 source 属性中。',
+  notLoaded: '无法加载这张交互图，请刷新页面后重试。',
+  unclosed:
+    'Markdown 把这张交互图的结束标签放进了段落，导致元素没有闭合。请改用 raft 代码块，或把场景写在 source 属性中。',
 };
 const WORDS = { en, zh };
 export const UNCLOSED = en.unclosed;

@@ -4,7 +4,7 @@ import { sheetOf } from '../ui/sheet.js';
 import { languageIn } from '../util/language.js';
 import { languageOf } from './attributes.js';
 
-const NOTE = { en: 'See this figure at ', zh: '在线查看这张图：' };
+const NOTE = { en: 'See this figure at ', zh: '在线查看这张交互图：' };
 const STYLE = `@media print { :host { grid-template-rows: auto; block-size: auto !important } :host::before { display: none !important }
 .poster, .load-failure { position: static !important; display: block; overflow: visible; overflow-wrap: anywhere }
 .poster::after { content: attr(data-note) } }`;

@@ -49,7 +49,7 @@ const zh: typeof en = {
   tapToRestart: '点击一个节点，让它重启。',
   pressButton: '试试下面的按钮。',
   loading: '正在加载模拟器…',
-  notLoaded: '模拟器加载失败，这张图仍可播放。',
+  notLoaded: '模拟器加载失败，这张交互图仍可播放。',
 };
 
 export const moveLabels = ({ tag }: { tag: string }): typeof en => ({ en, zh })[languageIn(tag)];

@@ -23,7 +23,7 @@ const zh: typeof en = {
   cancelled: '已取消。',
   saved: (name, facts) => `已保存 ${name}：${facts}。`,
   noVideo: '当前浏览器无法编码视频（需要 WebCodecs 和 HTTPS），可以导出 GIF。',
-  noCodec: (format) => `当前浏览器无法把这张图编码为 ${format}，请换一种格式。`,
+  noCodec: (format) => `当前浏览器无法把这张交互图编码为 ${format}，请换一种格式。`,
   noStory: '这次运行没有可播放的内容。请设置终点，或先在沙盒中运行一段时间。',
   failed: (cause) => `导出失败：${cause}`,
 };

@@ -81,7 +81,7 @@ const TABLE = {
       {
         text: {
           en: 'Save this as `layouts/shortcodes/raft.html`, once for all figures.',
-          zh: '把以下内容保存为 `layouts/shortcodes/raft.html`，所有图共用一份。',
+          zh: '把以下内容保存为 `layouts/shortcodes/raft.html`，所有交互图共用一份。',
         },
         code: HUGO_SHORTCODE,
       },

@@ -20,7 +20,7 @@ import runtime from './runtime.js?raw';
 /** What a file says if its figure fails after an edit. */
 const CHANGED: Record<Language, string> = {
   en: 'This figure cannot play, because its file was changed. To edit it, drop the file on the Embed page of the Raft playground, and download it again.',
-  zh: '文件被改动过，这张图无法播放。如需修改，请把文件拖到 Raft 演示台的“嵌入”页面，改好后重新下载。',
+  zh: '文件被改动过，这张交互图无法播放。如需修改，请把文件拖到 Raft 演示台的“嵌入”页面，改好后重新下载。',
 };
 
 /** Matches only while the file is a document of its own, and not pasted into a page. */

@@ -73,7 +73,7 @@ const zh: Strings = {
   packing: '正在打包…',
   open: '打开文件',
   aboutOpen: '继续编辑从本页下载的 HTML 文件，也可以直接把文件拖进来。',
-  opened: (name) => `已打开 ${name}。点浏览器的“后退”可以回到之前的图。`,
+  opened: (name) => `已打开 ${name}。点浏览器的“后退”可以回到之前的交互图。`,
   notOpened: (name, reason) => `无法打开 ${name}。${reason}`,
   notSaved: (reason) => `无法生成文件。${reason}`,
   problems: {
@@ -86,7 +86,7 @@ const zh: Strings = {
     missingParts:
       '缺少所需的脚本。如果处于离线状态，请联网后刷新；如果刚运行 npm start，请等它输出 package 一行；npm run dev 不会构建这些脚本。',
     outdatedParts: '网站已更新，请刷新页面后重试。',
-    otherFile: '这张图的运行来自另一个文件。请先在沙盒中打开该文件，再点“分享”里的“把这次运行放进文章”。',
+    otherFile: '这张交互图的运行来自另一个文件。请先在沙盒中打开该文件，再点“分享”里的“把这次运行放进文章”。',
     notFigure: '不支持打包整个沙盒或课程，请去掉 controls 或 layout 选项。',
   },
   saved: (name, size) => `已下载 ${name}（${size}）`,

@@ -86,13 +86,13 @@ const zh: Words = {
   held: '这条消息滞留在网络中。',
   cut: '链路已断开。',
 
-  electionTimer: (ms) => `选举计时器：还剩 ${ms} ms`,
-  heartbeatTimer: (ms) => `心跳计时器：还剩 ${ms} ms`,
+  electionTimer: (ms) => `选举定时器：还剩 ${ms} ms`,
+  heartbeatTimer: (ms) => `心跳定时器：还剩 ${ms} ms`,
   follower: (name) => `如果超时前没有收到 Leader 的消息，${name} 就会竞选 Leader。`,
   candidate: (name) => `如果超时前仍没有 Leader，${name} 会重新竞选。`,
   nonVoter: (name) => `${name} 不是投票成员，超时后也不会发起选举。`,
   leader: (name) => `时间一到，${name} 就通知其他节点：自己仍是 Leader。`,
-  crashed: '节点已宕机，计时器不再运行。',
+  crashed: '节点已宕机，定时器不再运行。',
   paused: '节点已暂停，恢复之前不会处理超时。',
 
   entry: (name, index, term) => `${name} 的日志条目 ${index}，写于任期 ${term}`,

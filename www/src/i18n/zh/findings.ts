@@ -47,7 +47,7 @@ export function findingInChinese(found: Finding): string {
     case 'electing':
       return `S${found.server} ${found.pre ? `正在为任期 ${found.term} 预投票` : `是任期 ${found.term} 的 Candidate`}：已得 ${found.have} 票，需要 ${found.need} 票。`;
     case 'extraTimeout':
-      return `S${found.server} 的选举计时器超时后只是重新计时。它在延长等待${extraTimeoutInChinese(found.cause)}`;
+      return `S${found.server} 的选举定时器超时后只是重新计时。它在延长等待${extraTimeoutInChinese(found.cause)}`;
     case 'leaderless':
       return `目前没有 Leader。S${found.next} 将在 ${Math.round(found.ms)} ms 后最先选举超时。`;
     case 'notCommitted':

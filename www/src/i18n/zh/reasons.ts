@@ -290,7 +290,7 @@ export const REASONS: Templates = {
   emptyBreakpoint: '断点必须至少指定一个条件',
   ruleIsRecorded: '回放文件的规则不能切换',
   noRun: '当前没有运行',
-  noPoster: '图示尚未显示运行，无法生成预览图',
+  noPoster: '交互图尚未显示运行，无法生成预览图',
 
   recordedRunNotJson: '回放文件不是合法的 JSON，可能已被截断',
   recordedRunTooLarge: '回放文件最多 {characters} 个字符、{steps} 步',
@@ -324,7 +324,7 @@ export const REASONS: Templates = {
   notInButton: '按钮中不能使用 "{word}"（可用的命令：{known}）',
   waitInButton: '按钮只能等待一段时间或等待选出 Leader：请写成 "wait 3s" 或 "wait for leader"',
   buttonWaitsTooLong: '一个按钮总共最多等待 {max}',
-  tooManyButtons: '一张图最多有 {max} 个按钮',
+  tooManyButtons: '一张交互图最多有 {max} 个按钮',
   buttonWithScenario: '按钮只能用于这段文本自己描述的运行，不能与 scenario 或 src 同时使用',
   notInCluster: '节点 S{server} 不存在，现有节点为 S1 到 S{count}',
   namedTwice: 'S{server} 出现了两次',

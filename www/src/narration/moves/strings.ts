@@ -277,7 +277,7 @@ export const zh: typeof en = {
   restart: (server) => z`你重启了 ${server}。`,
   pause: (server) => z`你暂停了 ${server}。`,
   resume: (server) => z`你让 ${server} 恢复了运行。`,
-  timeout: (server) => z`你让 ${server} 的选举计时器超时了。`,
+  timeout: (server) => z`你让 ${server} 的选举定时器超时了。`,
   transfer: (server) => z`你请求把领导权移交给 ${server}。`,
   partition: (servers) => z`你隔离了 ${servers}。`,
   split: '你制造了网络分区。',

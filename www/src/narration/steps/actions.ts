@@ -52,9 +52,9 @@ export function describePrompt(step: Step, action: Action): Phrase | undefined {
     case 'deliver':
       return say('The message is delivered.', '消息已投递。');
     case 'timeout':
-      return say(`${name}’s election timer fires.`, `${name} 的选举计时器到期。`);
+      return say(`${name}’s election timer fires.`, `${name} 的选举定时器到期。`);
     case 'heartbeat':
-      return say(`${name}’s heartbeat timer fires.`, `${name} 的心跳计时器到期。`);
+      return say(`${name}’s heartbeat timer fires.`, `${name} 的心跳定时器到期。`);
     case 'propose':
       return say(`${name} gets a command.`, `${name} 收到一条命令。`);
     case 'snapshot':

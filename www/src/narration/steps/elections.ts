@@ -157,7 +157,7 @@ function idleTimeout(step: Step): Phrase | undefined {
   if (isSpare(server))
     return say(
       `Only the timer of ${me} fires, a spare server outside the cluster.`,
-      `只有备用节点 ${me} 的计时器到期，它还没加入集群。`,
+      `只有备用节点 ${me} 的定时器到期，它还没加入集群。`,
     );
   if (hasBit(server.voters, server.id))
     return say(`${me} times out, but starts no election yet.`, `${me} 选举超时，但暂不发起选举。`);

@@ -72,7 +72,7 @@ function acceptance(step: Step): Phrase | undefined {
     );
   return say(
     `${me} gets ${from}’s heartbeat, and resets its election timer.`,
-    `${me} 收到 ${from} 的心跳，重置选举计时器。`,
+    `${me} 收到 ${from} 的心跳，重置选举定时器。`,
   );
 }
 

@@ -48,6 +48,6 @@ export function describeRoutine(step: Step): Phrase | undefined {
   const names = step.names(sent.map(({ to }) => to));
   return say(
     `${me}’s heartbeat timer fires, so it contacts ${names.en}.`,
-    `${me} 的心跳计时器到期，发消息给 ${names.zh}。`,
+    `${me} 的心跳定时器到期，发消息给 ${names.zh}。`,
   );
 }

@@ -57,7 +57,7 @@ describe('an extra timeout', () => {
     expect(currentExtraTimeout(cluster, 1)).toBeNull();
     const explanation = stepUntil(cluster, 'extraTimeout');
     expect(said(en, explanation)).toMatch(/S1’s election timer fires.*because replies .* arrived late\.$/);
-    expect(said(zh, explanation)).toMatch(/S1 的选举计时器超时.*因为之前选举的投票响应迟到了。$/);
+    expect(said(zh, explanation)).toMatch(/S1 的选举定时器超时.*因为之前选举的投票响应迟到了。$/);
     for (const rule of ['startElection', 'extraTimeout', 'startElection']) {
       cluster.step();
       expect(explainStep(cluster).decided?.rule).toBe(rule);
@@ -84,7 +84,7 @@ describe('an extra timeout', () => {
     cluster.timeout(1);
     const explanation = stepUntil(cluster, 'extraTimeout', server);
     expect(said(en, explanation)).toMatch(/election timer fires.*because its disk is slow/);
-    expect(said(zh, explanation)).toMatch(/选举计时器超时.*因为磁盘太慢/);
+    expect(said(zh, explanation)).toMatch(/选举定时器超时.*因为磁盘太慢/);
     expect(currentExtraTimeout(cluster, server)).toEqual({ reasons: [{ type: 'slowDisk' }] });
   });
 

@@ -41,9 +41,10 @@ const en: Wording = {
 };
 
 const zh: Wording = {
-  noSuchCaption: ({ caption, captions }) => `这张图没有第 ${caption} 条说明（现有：${captions.join('、') || '无'}）`,
-  tooNarrow: ({ width, least }) => `宽度 ${width} px 放不下这张图，至少需要 ${least} px`,
-  noCaptions: () => '这张图没有说明文字，所以图片只有一格',
+  noSuchCaption: ({ caption, captions }) =>
+    `这张交互图没有第 ${caption} 条说明（现有：${captions.join('、') || '无'}）`,
+  tooNarrow: ({ width, least }) => `宽度 ${width} px 放不下这张交互图，至少需要 ${least} px`,
+  noCaptions: () => '这张交互图没有说明文字，所以图片只有一格',
   tooManyPanels: ({ drawn, total, next }) =>
     `共有 ${total} 格，图片只包含前 ${drawn} 格；可用 start 和 end 指定范围，例如“start ${next}”`,
   tooManyRows: ({ drawn, total }) =>

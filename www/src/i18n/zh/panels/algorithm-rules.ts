@@ -10,7 +10,7 @@ export const ruleSentences: Record<RuleId, string> = {
   voteTerm: '请求的任期不能过期。',
   voteOnce: '本任期不能已经投给别的 Candidate。',
   voteLog: 'Candidate 的日志必须至少和自己的一样新。',
-  grantVote: '记下这一票，重置选举计时器，同意投票。',
+  grantVote: '记下这一票，重置选举定时器，同意投票。',
 
   appendTerm: '发送方的任期不能过期。',
   consistencyCheck: '新条目的前一个条目必须与 Leader 的一致。',
@@ -22,8 +22,8 @@ export const ruleSentences: Record<RuleId, string> = {
   higherTerm: '看到更高的任期，就更新任期并转为 Follower。',
   staleTerm: '消息的任期不能过期。',
 
-  followLeader: '承认 Leader，重置选举计时器。',
-  electionTimeout: '选举计时器超时，就尝试竞选。',
+  followLeader: '承认 Leader，重置选举定时器。',
+  electionTimeout: '选举定时器超时，就尝试竞选。',
   randomTimeout: '每次的选举超时都随机选取。',
 
   startElection: '任期加一，投票给自己，向其他节点请求投票。',
@@ -51,7 +51,7 @@ export const ruleSentences: Record<RuleId, string> = {
   preVote: '增加任期之前，先询问多数派是否愿意投票。',
   stickiness: '最近没有收到过 Leader 的消息，才可以投票。',
   checkQuorum: 'Leader 收不到多数派的响应，就退位。',
-  extraTimeout: '投票响应迟到或写盘太慢时，选举计时器超时后只重新计时，暂不发起新选举。',
+  extraTimeout: '投票响应迟到或写盘太慢时，选举定时器超时后只重新计时，暂不发起新选举。',
   noOp: '新 Leader 先追加一条本任期的 no-op。',
   pipeline: '先探测日志的匹配点，之后连续发送，不等响应。',
   configuration: '始终使用日志中最新的配置，不论是否已提交。',

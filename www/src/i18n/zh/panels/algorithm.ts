@@ -51,7 +51,7 @@ const values: ValueWords = {
   recordMatch: ({ follower, matchIndex }) => `matchIndex[S${follower}] = ${matchIndex}`,
   backUp: ({ follower, from, nextIndex }) => `nextIndex[S${follower}] ${from} → ${nextIndex}`,
   commitMajority: ({ index, holders, counts }) =>
-    `${counts.map(({ of, have, voters }) => `${{ all: '', old: '旧配置的 ', new: '新配置的 ' }[of]}${voters.length} 个投票节点中有 ${have} 个`).join('、')}已确认保存了条目 ${index}${holders.length > 0 ? `：${serverList(holders)}` : ''}`,
+    `${counts.map(({ of, have, voters }) => `${{ all: '', old: '旧配置的 ', new: '新配置的 ' }[of]}${voters.length} 个投票成员中有 ${have} 个`).join('、')}已确认保存了条目 ${index}${holders.length > 0 ? `：${serverList(holders)}` : ''}`,
   commitOwnTerm: ({ index, entryTerm, currentTerm }) =>
     `条目 ${index} 的任期 ${entryTerm} ${sign(entryTerm, currentTerm)} currentTerm ${currentTerm}`,
   advanceCommit: ({ from, to }) => `commitIndex ${from} → ${to}`,
@@ -111,9 +111,9 @@ export const algorithm: AlgorithmWords = {
   step: (step) => `模拟第 ${step} 步`,
   receives: (server, kind, from) => `S${server} 收到 S${from} 的 ${kind}`,
   timer: {
-    election: (server) => `S${server} 的选举计时器超时`,
-    spare: (server) => `备用节点 S${server} 的计时器到期`,
-    leader: (server) => `S${server} 的心跳计时器到期`,
+    election: (server) => `S${server} 的选举定时器超时`,
+    spare: (server) => `备用节点 S${server} 的定时器到期`,
+    leader: (server) => `S${server} 的心跳定时器到期`,
   },
   disk: (server) => `S${server} 的磁盘完成一次写入`,
   start: '还没有发生任何事。播放或单步前进，就能看到每一步用到的规则。',
