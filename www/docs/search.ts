@@ -1,7 +1,7 @@
 // Full-text search over the sections of the manual. It is downloaded when the search dialog first opens.
 
 import MiniSearch from 'minisearch';
-import { tokenize } from '../app/search/tokenize.js';
+import { stemmer } from 'stemmer';
 
 /** One entry of `search.json`. */
 export interface Section {
@@ -21,29 +21,42 @@ export interface Hit extends Section {
 const MAX_HITS = 20;
 const EXCERPT = { before: 40, length: 160 };
 
+/** A version or section number, a run of Chinese characters, or a word. */
+const WORD = /\d+(?:\.\d+)+|\p{Script=Han}+|(?:(?!\p{Script=Han})[\p{L}\p{N}])+/gu;
+
+const STOP_WORDS = new Set(
+  `a an and are as at be by can do does for from how i if in is it me my of on or
+  that the there this to was what when where which why will with you your`.split(/\s+/),
+);
+
 export function createSearch(sections: Section[]): (query: string) => Hit[] {
   const index = new MiniSearch({
     fields: ['heading', 'page', 'text'],
     tokenize,
     searchOptions: {
-      boost: { heading: 4, page: 2 },
+      boost: { heading: 2 },
       boostDocument: (id: number) => sections[id]?.weight ?? 1,
-      prefix: true,
-      fuzzy: (term) => (term.length > 4 ? 0.2 : false),
+      // The last word may be unfinished.
+      prefix: (_, i, terms) => i === terms.length - 1,
     },
   });
   index.addAll(sections.map((section, id) => ({ ...section, id })));
   return (query) => {
-    const found = index.search(query);
-    const most = Math.max(...found.map(({ queryTerms }) => queryTerms.length));
-    return found
-      .filter(({ queryTerms }) => queryTerms.length === most)
-      .slice(0, MAX_HITS)
-      .map(({ id, terms }) => {
-        const section = sections[id] as Section;
-        return { ...section, excerpt: excerpt(section.text, terms) };
-      });
+    const exact = index.search(query);
+    const found = exact.length > 0 ? exact : index.search(query, { fuzzy: (term) => term.length > 4 && 0.2 });
+    return found.slice(0, MAX_HITS).map(({ id, terms }) => {
+      const section = sections[id] as Section;
+      return { ...section, excerpt: excerpt(section.text, terms) };
+    });
   };
+}
+
+/** Reduces English words to their stems. Chinese has no spaces, so it is split into overlapping pairs of characters. */
+function tokenize(text: string): string[] {
+  return (text.toLowerCase().match(WORD) ?? []).flatMap((word) => {
+    if (/^\p{Script=Han}{2}/u.test(word)) return [...word.matchAll(/(?=(..))/gu)].map(([, pair]) => pair as string);
+    return STOP_WORDS.has(word) ? [] : stemmer(word);
+  });
 }
 
 /** Terms consist of letters and digits, so they need no escaping. */

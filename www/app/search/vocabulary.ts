@@ -15,7 +15,7 @@ export const FILLERS = `
   .trim()
   .split(/\s+/);
 
-/** Everyday words that tell no lesson from another. The manual's search keeps them, since it has a page on Go. */
+/** Everyday words that tell no lesson from another. */
 export const GENERAL = `
   anybody anyone become became come came go goes went gave give given good bad help him his her he she here kind know knew known let
   look made make much now ok okay out over people put quite rather said say see saw seem seen somebody somehow someone sort start

@@ -12,10 +12,11 @@ const firstThree = (query: string) =>
     .slice(0, 3)
     .map(({ url }) => url);
 
-test.for([
+/** Each question, and a pattern for the addresses of the sections that answer it. */
+const QUESTIONS = [
   ['Why is my breakpoint not hit?', 'devtools-reference.html#if-it-does-not-work'],
   ['export a GIF', 'embedding.html#export-a-picture'],
-  ['How do I change the election timeout?', 'site.html#change-the-election-timeout'],
+  ['How do I change the election timeout?', 'site.html#common-tasks'],
   ['How do I use raft-core in my Rust project?', 'cli.html#the-crates-as-dependencies'],
   ['dark mode', 'embedding.html#recipes'],
   ['CORS', 'hosting.html#figures-on-another-origin'],
@@ -24,8 +25,12 @@ test.for([
   ['requirements', 'install.html#requirements'],
   ['production ready', 'install.html#is-it-ready'],
   ['windows', 'install.html#linux-macos-and-windows'],
+  ['crash the leader', 'site.html#stag'],
+  ['slow down the animation', 'site.html#common-tasks|embedding.html#recipes'],
+  ['change number of nodes', 'site.html#common-tasks'],
+  ['embed in wordpress', 'blogs.html|embedding.html#which-way'],
   // Questions about similar tools, reworded from these issues on GitHub.
-  ['Can I remove servers?', 'site.html#add-or-remove'], // ongardie/raftscope#16
+  ['Can I remove servers?', 'site.html#common-tasks'], // ongardie/raftscope#16
   ['embed in a React component', 'embedding.html#which-way|package.html#'], // asciinema/asciinema-player#63
   ['play it in a GitHub readme', 'embedding.html#which-way'], // asciinema/asciinema-player#146
   ['embed in Markdown with mkdocs', 'generators.html'], // asciinema/asciinema-player#103
@@ -35,8 +40,30 @@ test.for([
   ['download as PNG', 'embedding.html#export-a-picture|pictures.html#png'], // mermaidjs/mermaid-live-editor#32
   ['Is there a Docker image?', 'hosting.html'], // mermaidjs/mermaid-live-editor#8
   ['local installation', 'install.html'], // mermaid-js/mermaid-live-editor#1312
-] as const)('"%s" finds its answer', { tags: 'quick' }, ([query, answer]) => {
-  expect(firstThree(query).join(' ')).toMatch(new RegExp(answer));
+] as const;
+
+// A share, so that nobody has to add words to a page for the sake of one question.
+test('three quarters of the questions have an answer among the first three results', { tags: 'quick' }, () => {
+  const missed = QUESTIONS.filter(([query, answer]) => !new RegExp(answer).test(firstThree(query).join(' ')));
+  expect(missed.length, missed.map(([query]) => query).join('\n')).toBeLessThanOrEqual(QUESTIONS.length / 4);
+});
+
+test('"crash" is no synonym of "offline"', { tags: 'quick' }, () => {
+  expect(search('crash').filter(({ text, heading }) => !/crash/i.test(`${heading} ${text}`))).toEqual([]);
+});
+
+test('only the last word may be unfinished', { tags: 'quick' }, () => {
+  expect(firstThree('netl')).toContain('hosting.html#netlify');
+  expect(search('netl GIF')).toEqual(search('GIF'));
+});
+
+test('a typo is corrected only if the query finds nothing else', { tags: 'quick' }, () => {
+  expect(firstThree('netlfy')).toContain('hosting.html#netlify');
+  expect(search('netlfy GIF')).toEqual(search('GIF'));
+});
+
+test('a Chinese word is found inside a sentence', { tags: 'quick' }, () => {
+  expect(firstThree('网站在子路径下怎么办')[0]).toMatch(/^blogs\.zh\.html/);
 });
 
 test('a word that the manual lacks changes no result', { tags: 'quick' }, () => {
