@@ -152,6 +152,12 @@ describe('scenarios and data', () => {
       attribute('source') ?? /<script type="(?:text\/raft|application\/json)">(.*?)<\/script>/s.exec(children)?.[1];
     await expectToRun({ script, scenario: attribute('scenario'), variant: attribute('variant') });
   });
+
+  test('no attribute `source` has a bare ">", which WordPress takes for the end of the tag', () => {
+    const sources = blocksIn('html', 'markdown').flatMap(({ code }) => code.match(/\ssource=(["']).*?\1/gs) ?? []);
+    expect(sources.length).toBeGreaterThan(2);
+    expect(sources.filter((source) => source.includes('>'))).toEqual([]);
+  });
 });
 
 test.each(['trace-json', 'shiviz', 'mermaid', 'chrome-trace', 'history-jsonl', 'tla'] as const)(
