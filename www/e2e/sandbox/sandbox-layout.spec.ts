@@ -129,6 +129,8 @@ test("the transport's menus close on Escape and on a click elsewhere, and show t
   const popup = element.locator('.popup:visible');
   for (const show of [openPlaybackMenu, openSpeedSlider])
     for (const close of [() => page.keyboard.press('Escape'), () => page.mouse.click(4, 300)]) {
+      // A phone has the speed only in the playback menu.
+      if (show === openSpeedSlider) await page.setViewportSize({ width: 600, height: 664 });
       await show(element);
       await expect.poll(() => popup.innerText()).toMatch(show === openPlaybackMenu ? /step \d+ of/ : /real time/);
       await close();
@@ -165,10 +167,10 @@ test('Write and Write here follow one rule, and say what they will send', async 
   await element.getByRole('textbox', { name: 'Key' }).fill('colour');
   await element.getByRole('textbox', { name: 'Value' }).fill('dark teal');
   await page.keyboard.press('Enter');
-  await expect.poll(() => button('Write').getAttribute('title')).toBe('Write colour = dark teal');
+  await expect.poll(() => element.locator('.primary + .option').textContent()).toBe('colour=dark teal');
   await page.keyboard.press('Escape');
   await advance(100);
-  await expect.poll(() => button('Write').getAttribute('title')).toBe('Write colour = 1');
+  await expect.poll(() => element.locator('.primary + .option').textContent()).toBe('colour=1');
   await button('Write').click();
   await advance(100);
   await element.locator('[data-server="2"]').click();
