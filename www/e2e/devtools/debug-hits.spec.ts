@@ -54,7 +54,7 @@ const WAYS: [name: string, setUp: string, advance: Advance][] = [
   ['Make leader in the past', `${LED}; raft.seek(0)`, choose('[data-server="3"]', 'Make leader')],
   ['Replicate only here', WRITING, choose('[data-server="2"]', 'Replicate only here')],
   ['Split vote', FRESH, press('splitVote')],
-  ['Crash the leader and split the vote', LED, press('splitVote')],
+  ['Crash the leader and split the vote', LED, press('crashAndSplit')],
   ['a delivery', `${WRITING}; raft.tick(2)`, choose('[data-message]', 'Deliver')],
   ['Write', LED, press('write')],
   ['Add server', LED, playUntil('caughtUp', press('addServer'))],

@@ -142,3 +142,13 @@ test('under a leader, More crashes it and splits the vote, as one Undo', async (
   await expect.poll(async () => (await position(element)).step).toBe(step);
   expect(problems).toEqual([]);
 });
+
+test('a playing run stops at the tie', async () => {
+  await open();
+  await press(button('Play'));
+  await press(button('Tools'));
+  await press(button('Crash the leader and split the vote'));
+  await expect.poll(sentence).toContain('The vote splits 2–2');
+  await expect.poll(() => element.evaluate((node: RaftPlayground) => node.playing)).toBe(false);
+  await expect.poll(() => element.locator('[data-server].candidate').count()).toBe(2);
+});

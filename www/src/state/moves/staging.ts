@@ -48,7 +48,8 @@ export function makeMove(store: Store, { crashesLeader, ...move }: Commands['sta
   }
   const isFirstViolation = violations === 0 && run.frame().header.violations > 0;
   if (isAnimated && !isDebugged) replayMove({ store, run, player }, recorded);
-  if (isFirstViolation) player.pause();
+  // The next timeout ends a tie before the sentence about it can be read.
+  if (isFirstViolation || move.kind === 'splitVote') player.pause();
   store.changed();
 }
 
