@@ -8,6 +8,7 @@ import { BADGES } from './marks/server-mark.js';
 
 export interface LegendState {
   frame: Frame;
+  playing: boolean;
   /** In a lesson, the buttons and notes beside the legend are left out. */
   isLesson: boolean;
   /** Whether "Why is nothing happening?" is shown. */
@@ -20,8 +21,13 @@ export interface LegendState {
 
 /** The bottom edge of the stage: the legend, notes on quorums and links, and the button that asks for an explanation. */
 export class LegendView extends View {
-  update({ frame, isLesson, offersWhy, quorums, network }: LegendState): void {
+  /** The counter's name for screen readers. A change with every message would make them drop other news. */
+  #spokenCount = '';
+
+  update({ frame, playing, isLesson, offersWhy, quorums, network }: LegendState): void {
     const { t } = this;
+    const count = t.toolbar.inFlight(frame.header.messages);
+    if (!this.#spokenCount || !playing || this.focused?.matches('.in-flight')) this.#spokenCount = count;
     const term = Math.max(1, ...frame.servers.map(({ lastTerm }) => lastTerm));
     render(
       html`<details class="stage-legend">
@@ -48,7 +54,7 @@ export class LegendView extends View {
           ${quorums ? this.#quorums(quorums) : nothing}
           ${network ? html`<li class="all-links">${t.cluster.allLinks(t.cluster.linkQuality(network))}</li>` : nothing}
         </ul>
-        <button type="button" class="ghost small in-flight" title=${t.toolbar.inFlightHint} @click=${() => this.#listMessages()}>${t.toolbar.inFlight(frame.header.messages)}</button>
+        <button type="button" class="ghost small in-flight" title=${t.toolbar.inFlightHint} aria-label=${this.#spokenCount} @click=${() => this.#listMessages()}><span aria-hidden="true">${count}</span></button>
         <button type="button" class="ghost small ask-why" ?data-idle=${!offersWhy} @click=${() => this.emit('why', null)}>${t.stallTitle}</button>`
         }`,
       this.root,

@@ -4,8 +4,6 @@ import type { ClientFact } from '../../model/stage-facts.js';
 
 const ANSWER_MS = 500;
 const STALE_READ_MS = 1_500;
-/** How long the ring leaves room for a voter table that has disappeared. This outlasts an election. */
-export const TABLE_ROOM_MS = 600;
 
 /** Whether a request is still pending, or was answered a moment ago. One that reached no server is left to the sentence. */
 export const isRecent = ({ operation, server, stale }: ClientFact, timeMs: number): boolean =>

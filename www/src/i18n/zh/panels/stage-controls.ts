@@ -47,7 +47,8 @@ export const stageControls: typeof english = {
   apply: '设置',
   asUsual: '恢复默认',
 
-  legendNote: 'T2 表示任期 2。节点外圈的圆弧是它的定时器，虚线连接客户端和它访问的节点。',
+  legendNote:
+    'T2 表示任期 2。节点外圈的圆弧是它的定时器，虚线连接客户端和它访问的节点。带虚线边框的浅色消息位于已断开的链路上，到达时链路仍未恢复才会丢失。',
   logsNote: '条目上写着任期和命令，每个任期一种颜色。节点只知道竖线之前的条目已提交。',
   quorums: '多数派',
   quorumsHint: '显示投票情况，以及最近一次选举和提交的多数派',
