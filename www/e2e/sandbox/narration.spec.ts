@@ -262,3 +262,13 @@ test('while a server is added, the request for its vote takes a press of its own
   expect(lines.at(-1)).toContain('makes S6 a voter');
   expect(lines.at(-2)).toContain(`Step ${(await position(element)).step - 1} `);
 });
+
+test('a run that already has actions gets no first suggestion', async () => {
+  await open();
+  await settle();
+  await expect.poll(line).toContain('Press Write');
+  await element.evaluate((node: RaftPlayground) => node.cluster?.changeMembership({ remove: 3 }));
+  await settle();
+  await element.locator('.step-line').waitFor();
+  await expect.poll(line).toBe('');
+});

@@ -4,6 +4,7 @@ import type { Run } from '../../engine/run.js';
 import type { Action } from '../../model/index.js';
 import { isCandidate } from '../../model/reach/connectivity.js';
 import { changesNothing, type UserMove } from '../../moves/user-move.js';
+import { joinSentences } from '../phrases/counts.js';
 import { describeCompaction, describeProgress, describeState } from './cluster.js';
 import { describeForcedElection, describeStepDown } from './elections.js';
 import { describeUnreached } from './links.js';
@@ -54,7 +55,7 @@ export function narrateCluster(run: Run, move: UserMove, t: Names, controls?: Co
 
 function finish(now: Situation, news: News): Narration {
   const all = withBrokenGuarantee(now, news);
-  return { ...all, result: pickSentences(all.sentences).join(now.words.space) };
+  return { ...all, result: joinSentences(pickSentences(all.sentences), now.words.space) };
 }
 
 function describeMove(now: Situation): News | null {

@@ -17,6 +17,19 @@ export const list = (items: string[]): string => new Intl.ListFormat('en-GB').fo
 export const outOf = (have: number, { total, of }: Pick<Tally, 'total' | 'of'>): string =>
   `${have} of ${total} ${NOUNS[of]}${total === 1 ? '' : 's'}`;
 
+/** A count that follows a number is spelled out, because “term 3. 3 of 5” reads as 3.3. */
+export const joinSentences = (sentences: readonly string[], space: string): string =>
+  sentences
+    .map((sentence, i) =>
+      /\d\.$/.test(sentences[i - 1] ?? '')
+        ? sentence.replace(
+            /^(\d+) of (\d+)/,
+            (_, have, total) => `${capitalize(spellOut(+have))} of ${spellOut(+total)}`,
+          )
+        : sentence,
+    )
+    .join(space);
+
 /** “5 个节点”. */
 export const totalZh = ({ total, of }: Pick<Tally, 'total' | 'of'>): string => `${total} 个${NOUNS_ZH[of]}`;
 
