@@ -6,6 +6,7 @@ import { faults } from '../support/axe.js';
 import { isInView, openPanel, position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { fromPlaybackMenu, openPlaybackMenu } from '../support/transport.js';
+import { boxOf, openSandbox, overlap } from './sandbox-page.js';
 
 const site = useSite();
 const CLUSTER = '#servers=5&seed=1&preset=paper';
@@ -187,14 +188,15 @@ test('the playback menu names the branch, and leads back after the notice is dis
   await expect.poll(() => faults(page)).toEqual([]);
 });
 
-test('on a phone the timeline stays in place, and a paused run has its speed in the menu', async () => {
+test('on a phone the timeline stays in place, and the speed is in the menu', async () => {
   await open(CLUSTER, 390, 664);
   const timeline = () => element.locator('.scrubber').boundingBox();
   const paused = await timeline();
   await openPlaybackMenu(element);
   await element.getByRole('slider', { name: 'Speed' }).press('Home');
   await button('Play').click();
-  await button('Speed: 1/100 ×').waitFor();
+  await button('Pause').waitFor();
+  await button('Next change').waitFor();
   await expect.poll(timeline).toEqual(paused);
 });
 
@@ -209,4 +211,13 @@ test.each(['en-US', 'zh-CN'])('in %s, Figure 8 shows its ring, caption, logs and
     for (const part of ['.stage', '.sentence', '.logs table', '.tabs'])
       await expect.poll(() => isInView(element.locator(part)), { message: `${part} at ${width}` }).toBe(true);
   }
+});
+
+test('the notice about a branch covers neither the cluster nor the sentence', async () => {
+  const { page, element, button } = await openSandbox(site, 1366, 660, 6);
+  await page.keyboard.press('Shift+J');
+  await button('Write').click();
+  const notice = element.locator('.notice', { hasText: 'branch 1' });
+  for (const part of ['.stage', '.captions'])
+    await expect.poll(async () => overlap(await boxOf(notice), await boxOf(element.locator(part)))).toBe(false);
 });

@@ -72,13 +72,15 @@ test('Play and Undo stay in view while servers are added', async () => {
   }
 });
 
-test('"Solved" stays in view when the replay reaches the deciding moment', async () => {
+test('"Solved" comes into view after a win, and the stage when the deciding moment is asked for', async () => {
   const { id, solution } = checkedChallenge(readPuzzle('tie-the-vote'));
   const path = `challenges.html${challengeHash(id, encodeMoves(solution.slice(0, -1)))}`;
   const { page } = await site.visit(path, { ...PHONE, reducedMotion: 'no-preference' });
   await barButton(page, 'Let it play').click();
+  await expect.poll(() => isInView(page.locator('.win .verdict-title'))).toBe(true);
+  await page.getByRole('button', { name: 'Show that moment' }).click();
   await page.locator('.current-goal', { hasText: 'The deciding moment' }).waitFor();
-  for (const part of ['.win .verdict-title', '.current-goal'])
+  for (const part of ['.current-goal', '[data-server="3"]'])
     await expect.poll(() => isInView(page.locator(part))).toBe(true);
 });
 
@@ -98,3 +100,17 @@ test.each([SANDBOX, 'embed-builder.html', 'build.html'])(
     expect(new Set(sizes)).toEqual(new Set(['16px']));
   },
 );
+
+test('a tab looks open only while it is in view, and an action brings the cluster back', async () => {
+  const element = await ready((await site.visit(SANDBOX, PHONE)).page);
+  const tab = element.getByRole('tab', { name: 'Inspect' });
+  const isRaised = () => tab.evaluate((node) => getComputedStyle(node).boxShadow !== 'none');
+  const server = element.locator('[data-server="1"]');
+  await expect.poll(isRaised).toBe(false);
+  await tab.click();
+  await expect.poll(isRaised).toBe(true);
+  await expect.poll(() => isInView(server)).toBe(false);
+  await element.locator('[data-do="addServer"]').click();
+  await expect.poll(() => isInView(server)).toBe(true);
+  await expect.poll(isRaised).toBe(false);
+});

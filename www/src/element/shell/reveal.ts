@@ -4,15 +4,30 @@ import { dispatch } from '../../ui/view.js';
 /** So much of a tab's panel counts as in view, in pixels. */
 const ENOUGH = 240;
 
-/** Scrolls the Sandbox to each tab that the user opens: in one column, the tabs lie below the logs. The page stays where it is. */
+/**
+ * In one column, the tabs lie below the logs. This scrolls the Sandbox to each tab that the user opens, and back to the
+ * cluster for an action from the toolbar. The page stays where it is.
+ */
 export function revealOpenedTabs(container: HTMLElement): void {
-  container.addEventListener(COMMAND_EVENT, (event) => reveal((event as CustomEvent<Command>).detail, container));
+  const [workspace, stage, strip, panels] = ['.workspace', '.stage', '.tab-strip', '.panels'].map((selector) =>
+    container.querySelector(selector),
+  );
+  if (!workspace || !stage || !strip || !panels) return;
+  let isTabInView = true;
+  const onChange = (entries: IntersectionObserverEntry[]): void => {
+    isTabInView = entries.at(-1)?.isIntersecting ?? true;
+    strip.classList.toggle('is-closed', !isTabInView);
+  };
+  // The margin leaves out what lies behind the tabs while they stick to the lower edge.
+  new IntersectionObserver(onChange, { root: workspace, rootMargin: '0px 0px -40px' }).observe(panels);
+  container.addEventListener(COMMAND_EVENT, (event) => {
+    const isAction = (event.target as Element).closest('.tools') !== null;
+    if (isAction && isTabInView && workspace.scrollTop > stage.clientHeight / 2) workspace.scrollTop = 0;
+    reveal((event as CustomEvent<Command>).detail, container, workspace, panels);
+  });
 }
 
-function reveal({ name }: Command, container: HTMLElement): void {
-  const workspace = container.querySelector('.workspace');
-  const panels = container.querySelector('.panels');
-  if (!workspace || !panels) return;
+function reveal({ name }: Command, container: HTMLElement, workspace: Element, panels: Element): void {
   const opensTab = name === 'showPanel' || name === 'why' || name === 'explain';
   if (opensTab || name === 'select') panels.scrollTop = 0;
   // A sheet that has taken the place of the tabs gives it back.
