@@ -9,8 +9,8 @@ runs:
         rule: appendCommand
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 2 }, { type: log, server: 1, terms: [1, 2] }, { type: log, server: 3, terms: [1] }] }
         highlight: "S1#2 S2#2 copies:S1#2"
-        en: (a) Watch index 2. S1 leads term 2 and appends x = 2 there, but reaches only S2. Two copies of five are not enough to commit. As in the paper's figure, leaders add no no-op here.
-        zh: (a) 请盯住索引 2。任期 2 的 Leader S1 在这里追加了 x = 2，但只复制给了 S2。两份副本不足以提交。与论文的图一致，这里的 Leader 不写 no-op。
+        en: (a) S1 leads term 2 and appends x = 2 at index 2, but reaches only S2. Two copies of five are not enough to commit. As in the paper's figure, leaders add no no-op here.
+        zh: (a) 任期 2 的 Leader S1 在索引 2 上追加了 x = 2，但只复制给了 S2。两份副本不足以提交。与论文的图一致，这里的 Leader 不写 no-op。
       - &b
         at: { line: propose-x-3 }
         rule: winElection

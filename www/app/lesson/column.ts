@@ -99,7 +99,7 @@ export class Column {
   /** States a violation under the step at which it is first seen. */
   showViolation(item: HTMLElement, { verdict, text, isSafety }: Violation): void {
     this.#violation.classList.toggle('minor', !isSafety);
-    this.#violation.replaceChildren(Object.assign(document.createElement('b'), { textContent: verdict }), ' ', text);
+    this.#violation.replaceChildren(Object.assign(document.createElement('b'), { textContent: verdict }), ` ${text}`);
     item.append(this.#violation);
   }
 

@@ -1,4 +1,4 @@
-import { all, one, textOf } from './dom.js';
+import { all, one, t, textOf } from './dom.js';
 import { Prediction } from './prediction.js';
 
 /** What the learner has in front of them. */
@@ -33,6 +33,7 @@ export class RunText {
     this.takeaway = one('.takeaway', element);
     this.steps = all('ol > li', element).map((item, i) => {
       const prediction = item.querySelector<HTMLElement>('.prediction');
+      one('.step', item).dataset.playing = t.playing;
       one('.step', item).addEventListener('click', ({ target }) => {
         const isSelecting = getSelection()?.isCollapsed === false && !(target instanceof HTMLButtonElement);
         if (!isSelecting && !(target as Element).closest('a')) on.step(i + 1);
