@@ -4,7 +4,7 @@ import { isComposing } from '../util/key-event.js';
 import { isHiddenFence } from './fences.js';
 
 interface Figure extends Element {
-  goTo(moment: string): unknown;
+  goTo(moment: string): Promise<boolean>;
   highlight(targets: string | null): unknown;
 }
 
@@ -83,8 +83,9 @@ export function followProse(page: Document): void {
     show(reference);
     if (!reference || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
-    if (reference.moment) reference.figure.goTo(reference.moment);
-    reference.figure.scrollIntoView({ block: 'nearest' });
+    const { figure, moment } = reference;
+    if (moment) void figure.goTo(moment).then(() => figure.dispatchEvent(new Event('raft-link')));
+    figure.scrollIntoView({ block: 'nearest' });
   };
   // A touch fires `pointerout` at once, so touches are ignored here. A tapped mention stays highlighted until the next tap.
   for (const type of ['pointerover', 'pointerout', 'focusin', 'focusout'])

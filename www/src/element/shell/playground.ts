@@ -20,6 +20,7 @@ import { offerTour } from '../../state/tour.js';
 import { secondRunLook } from '../looks/figure-look.js';
 import { Comparison } from './comparison.js';
 import type { FigureViews } from './figure-export.js';
+import { isAnnounced } from './figure-speech.js';
 import { stopHandledKey } from './keyboard.js';
 import type { Kit, Look } from './look.js';
 import { followPageScheme } from './page-scheme.js';
@@ -83,14 +84,15 @@ export class Playground {
         reflect,
         open,
         markup: { figure, isPlain, isCompact: () => this.#look?.isCompact ?? false },
-        // Once the reader has made a move, only the move's narration is announced, because it covers the other events too.
         announce: (kind, text) =>
-          (kind === 'move' || !this.store.moves?.count) && this.#shell.announcer.say(kind, text),
+          untracked(() => isAnnounced(kind, this.store)) && this.#shell.announcer.say(kind, text),
       },
       { speed, still: motion.matches },
     );
     followPageScheme(root, signal);
     (root.host as HTMLElement).addEventListener('keydown', stopHandledKey, { signal });
+    // `prose.ts` sends this after a link to a caption.
+    root.host.addEventListener('raft-link', () => this.store.set({ isUsed: true }), { signal });
     this.#shell = this.#mount(this.#createLook());
     signal.addEventListener('abort', this.#reportViews());
     signal.addEventListener('abort', this.#followMoments());

@@ -31,6 +31,9 @@ export class Shell extends PanelViews {
       fatalView.update({ ...fatal, message: text, canRetry: isLoadFailure(error) });
     }, true);
     this.addTask(() => store.run && store.reportPosition());
+    const use = () => store.set({ isUsed: true });
+    container.addEventListener('click', ({ target }) => (target as Element).closest('button') && use(), true);
+    container.addEventListener(COMMAND_EVENT, use);
     container.addEventListener(COMMAND_EVENT, (event) => this.dispatch((event as CustomEvent<Command>).detail));
     container.addEventListener('keydown', (event) => this.press(event));
     look.onMount?.(this, container);
@@ -56,8 +59,10 @@ export class Shell extends PanelViews {
     if (event.key === 'Escape' && state.sharing && !state.help) this.dispatch({ name: 'sharing', detail: false });
     else if (press && run && !this.container.querySelector('dialog:popover-open')) {
       const commands = this.look.keys(press, { ...state, frame: run.frame() });
-      if (commands) event.preventDefault();
-      for (const command of commands ?? []) this.dispatch(command);
+      if (!commands) return;
+      event.preventDefault();
+      this.store.set({ isUsed: true });
+      for (const command of commands) this.dispatch(command);
     }
   }
 

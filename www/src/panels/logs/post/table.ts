@@ -94,8 +94,9 @@ const styleOf = ({ x, y, size }: CellText): string => `left: ${x}px; top: ${y}px
 const struckText = (text: string): unknown[] =>
   struckParts(text).map((part, i) => (i % 2 ? part : html`<span class="struck">${part}<i></i></span>`));
 
+/** Only `safe` states a fact. The others explain marks, which screen readers get in the names of the cells. */
 export const legendItem = (item: LegendItem, style = ''): TemplateResult =>
-  html`<span class="log-key" data-key=${item.key} .style=${style}>${sampleOf(item)}${item.text}</span>`;
+  html`<span class="log-key" data-key=${item.key} aria-hidden=${item.key === 'safe' ? nothing : 'true'} .style=${style}>${sampleOf(item)}${item.text}</span>`;
 
 function sampleOf({ key, term }: LegendItem): TemplateResult | typeof nothing {
   switch (key) {

@@ -31,6 +31,7 @@ export interface LinksState {
   selection: Selection | null;
   highlight: Highlight;
   interactive: boolean;
+  inPost?: boolean;
 }
 
 function directionState({ frame, links }: LinksState, from: number, to: number): WayState {
@@ -88,6 +89,7 @@ export function linkMark(
     highlighted && 'highlighted',
   ];
   const line = svg`<g part="link" role="button" tabindex="-1" data-link="${a} ${b}" class=${classes.filter(Boolean).join(' ')}
+      aria-hidden=${state.inPost && isWhole && !highlighted ? 'true' : nothing}
       aria-label=${t.cluster.linkLabel(a, b, there, back)} aria-pressed=${selected} aria-haspopup=${interactive ? 'menu' : nothing}>
     <path class="target" d=${linkPath(from, to, 0, false)}></path>
     ${ways.map((one) => drawDirection(...one, isAlike))}
