@@ -153,6 +153,15 @@ test('the address of a run never shows the landing page, also before the modules
   await expect.poll(() => landing(page).count()).toBe(0);
 });
 
+test("Open the Sandbox moves the focus to the Sandbox's heading, each time", async () => {
+  const { page } = await site.visit('', { reducedMotion: 'reduce' });
+  for (let visit = 0; visit < 2; visit++) {
+    await landing(page).getByRole('link', { name: 'Open the Sandbox' }).press('Enter');
+    await expect.poll(() => page.locator('#playground h2[part="title"]:focus').count()).toBe(1);
+    await barLink(page, 'learn').click();
+  }
+});
+
 test('the run of the Sandbox survives Learn, Back and a reload of the landing page', async () => {
   const { page, problems } = await site.visit('', { reducedMotion: 'reduce' });
   await landing(page).getByRole('link', { name: 'Open the Sandbox' }).click();
