@@ -142,7 +142,7 @@ test('a dead end and a limit are reported, and undo and Start over lead out of t
   await expect
     .poll(async () => [await verdict(page), await offered(page)])
     .toEqual([expect.stringContaining('S3 has won instead.'), []]);
-  await click(page, 'Undo the last move', 'Time out S2');
+  await click(page, 'Undo', 'Time out S2');
   await expect.poll(() => verdict(page)).toMatch(/Too many moves\s+Use one timeout/);
   await click(page, 'Start over', 'Time out S2', 'Let it play');
   await expect.poll(() => change(page)).toMatchObject({ moves: encodeMoves(SOLUTION), solved: true });

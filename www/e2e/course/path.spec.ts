@@ -6,7 +6,8 @@ import { readPuzzle, readPuzzles, readTask } from '../../../tools/scripts/site/c
 import { readPath } from '../../../tools/scripts/site/path.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
 import { Attempt, type Challenge, checkedChallenge } from '../../src/course/challenge/index.js';
-import { serversOf } from '../../src/course/challenge/views/places.js';
+import { isSameMove } from '../../src/course/challenge/patterns.js';
+import { barMoves, serversOf } from '../../src/course/challenge/views/places.js';
 import { moveText } from '../../src/course/challenge/views/text.js';
 import { en } from '../../src/i18n/en/index.js';
 import { faults } from '../support/axe.js';
@@ -31,14 +32,16 @@ async function solve(page: Page, challenge: Challenge): Promise<void> {
   await page.locator('.task h2', { hasText: challenge.title.en }).waitFor();
   for (const [i, written] of challenge.solution.entries()) {
     const move = attempt.resolve(written) ?? written;
-    const id = serversOf(move)[0];
+    const isInBar = Object.values(barMoves(attempt))
+      .flat()
+      .some((one) => isSameMove(one, move));
     const name = moveText({ move }, 'en', attempt.run, en);
     if (move.type === 'answer') {
       const option = page.locator('[data-do="answer"]').nth(move.option - 1);
       await expect.poll(async () => (await middleOf(option)).y).toBeLessThan(page.viewportSize()?.height ?? 0);
       await tap(option);
-    } else if (id) await choose(server(page, id), name);
-    else await tap(barButton(page, name));
+    } else if (isInBar) await tap(barButton(page, name));
+    else await choose(server(page, serversOf(move)[0] ?? 1), name);
     attempt.play(move);
     await expect.poll(() => played(page), { message: `${challenge.id}: ${name}` }).toHaveLength(i + 1);
   }
@@ -117,12 +120,13 @@ test('a tap on a server offers its moves, and a win has a score to pass on', { t
     await choose(server(page, id), `Time out S${id}`);
     await tap(barButton(page, 'Let it play'));
   }
+  await tap(page.getByRole('button', { name: 'Show that moment' }));
   await expect.poll(() => page.locator('.current-goal').innerText()).toMatch(/^The deciding moment: S2 grants S3/);
   await expect.poll(async () => [await score(page, 'own'), await score(page, 'best')]).toEqual(['3', '2']);
   await expect.poll(() => page.locator('[slot="next"]').getAttribute('href')).toBe(challengeHash('lose-a-write'));
   await expect.poll(() => faults(page)).toEqual([]);
 
-  await tap(barButton(page, 'Challenge a friend'));
+  await tap(page.getByRole('button', { name: 'Challenge a friend' }));
   const link = page.locator('.copied input');
   await expect.poll(() => link.inputValue()).toBe(`${site.url}challenges.html#challenge=elect-s3&beat=3`);
   await page.goto(await link.inputValue());
@@ -184,6 +188,8 @@ test('a loop makes a partition that is allowed, and no other', async () => {
   await expect.poll(() => page.locator('.notice').innerText()).toContain('does not allow that partition');
   await encircle(server(page, 3));
   await expect.poll(() => played(page)).toEqual([expect.stringContaining('Isolate S3')]);
-  for (const name of ['Wait 1 s', 'Heal all links', 'Wait 1 s']) await tap(barButton(page, name));
+  await tap(barButton(page, 'Wait 1 s'));
+  await choose(server(page, 3), 'Heal all links');
+  await tap(barButton(page, 'Wait 1 s'));
   await expect.poll(async () => [await score(page, 'own'), problems]).toEqual(['2', []]);
 });

@@ -205,7 +205,8 @@ const EMBED_STEPS: Step[] = [
   },
 ];
 
-const offeredMoves = (page: Page): Locator => page.locator('[data-move]:not([data-move="wait"]):visible');
+const offeredMoves = (page: Page): Locator =>
+  page.locator('[data-move]:not([data-move="wait"], [aria-disabled="true"]):visible');
 
 /** Resolves to the attempt's marks. */
 async function move(visitor: Visitor, index?: number): Promise<unknown> {

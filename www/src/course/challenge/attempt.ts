@@ -36,6 +36,8 @@ export class Attempt {
   readonly #moves: PlayedMove[] = [];
   /** At the start, and after each move. */
   readonly #states: { progress: Progress; actions: Move[] }[] = [];
+  /** Keyed by their JSON. */
+  readonly #everOffered = new Map<string, Move>();
   #refused: number | null = null;
 
   private constructor(challenge: Challenge, simulation: Simulation) {
@@ -99,6 +101,16 @@ export class Attempt {
     return [...this.#state.actions, ...answers];
   }
 
+  /** The actions and waits that are offered at the start. */
+  get firstOffered(): readonly Move[] {
+    return this.#states[0]?.actions ?? [];
+  }
+
+  /** Those, and then the ones that have been offered since, in order. Only starting over shortens this list. */
+  everOffered(): Move[] {
+    return [...this.#everOffered.values()];
+  }
+
   /** The offered move that `move` stands for. It may leave out fields, as long as only one offered move fits. */
   resolve(move: Move): Move | undefined {
     const wanted = normalized(move);
@@ -151,6 +163,8 @@ export class Attempt {
   undo(count = 1): void {
     this.#moves.length = Math.max(0, this.#moves.length - count);
     this.#states.length = this.#moves.length + 1;
+    if (count === Number.POSITIVE_INFINITY)
+      for (const key of [...this.#everOffered.keys()].slice(this.firstOffered.length)) this.#everOffered.delete(key);
     this.#refused = null;
     this.#resume();
   }
@@ -176,6 +190,8 @@ export class Attempt {
 
   #remember(progress: Progress): void {
     this.#states.push({ progress, actions: offeredActions([...WAITS, ...this.challenge.allow], this.run) });
+    for (const move of this.#state.actions)
+      if (!this.#everOffered.has(JSON.stringify(move))) this.#everOffered.set(JSON.stringify(move), move);
   }
 
   #shown(): Position {

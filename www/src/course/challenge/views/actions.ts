@@ -14,7 +14,9 @@ export function actions(board: Board): TemplateResult {
   if (solved) return win(board, scene.attempt.moves.at(-1)?.option?.reason ? feedback(board) : nothing);
   if (scene.kind === 'solution') return nextOfSolution(board);
   const hasEnded = parts.includes('failed') || scene.attempt.offered().length === 0;
-  return html`${linkProblem(board)}${hasEnded ? failure(board) : html`${question(board)}${offered(board)}`}`;
+  if (hasEnded) return html`${linkProblem(board)}${failure(board)}`;
+  // What comes and goes follows the moves, which keep their places.
+  return html`${offered(board)}${question(board)}${linkProblem(board)}`;
 }
 
 function currentPart({ session: { challenge, attempt } }: Board): Part | undefined {
@@ -27,9 +29,12 @@ function linkProblem({ session: { own, state }, words }: Board) {
   return problem ? html`<p class="callout bad" data-verdict="refused">${problem}</p>` : nothing;
 }
 
-/** Whether the last move was a right or a wrong answer, and why. */
-function feedback({ session, words, text }: Board) {
-  const option = session.attempt.moves.at(-1)?.option;
+const lastAnswer = ({ session }: Board) => session.attempt.moves.findLast(({ option }) => option)?.option;
+
+/** Whether the last answer was right or wrong, and why. */
+function feedback(board: Board) {
+  const { words, text } = board;
+  const option = lastAnswer(board);
   if (!option) return nothing;
   const reason = option.reason ? text(option.reason) : option.correct ? nothing : words.tryAgain;
   return html`<p class="callout feedback ${option.correct ? '' : 'bad'}"><b>${option.correct ? words.rightAnswer : words.wrongAnswer}</b> ${reason}</p>`;
@@ -44,7 +49,7 @@ function question(board: Board) {
     const label = html`${wasChosen ? '✕ ' : nothing}${text(option)}`;
     return board.button('answer', label, () => session.play({ type: 'answer', option: i + 1 }));
   };
-  const isAfterRightAnswer = session.attempt.moves.at(-1)?.option?.correct;
+  const isAfterRightAnswer = lastAnswer(board)?.correct;
   return html`<div class="question">
     ${isAfterRightAnswer ? feedback(board) : nothing}
     <h3>${text(part)}</h3>
@@ -53,7 +58,7 @@ function question(board: Board) {
   </div>`;
 }
 
-function failure({ session, words, text, button }: Board): TemplateResult {
+function failure({ session, words, text }: Board): TemplateResult {
   const { deadEnd, parts } = session.attempt.status;
   const reason = deadEnd ?? session.challenge.goal[parts.indexOf('failed')];
   // The goal was met before a move of the link that is not allowed.
@@ -62,7 +67,6 @@ function failure({ session, words, text, button }: Board): TemplateResult {
     ${isRefused ? nothing : html`<h3 class="verdict-title">${deadEnd ? words.deadEnd : words.overLimit}</h3>`}
     ${reason ? html`<p class="prose">${text(reason)}</p>` : nothing}
     <p class="quiet">${words.goBack}</p>
-    <div class="choices">${button('undo-last', words.undoLast, () => session.undo(), 'primary')}</div>
   </div>`;
 }
 

@@ -5,8 +5,9 @@ import type { Selection } from '../../../model/index.js';
 import type { Actor } from '../../../ui/actor.js';
 import type { MenuContent, MenuItem } from '../../../ui/controls/menu.js';
 import { type Move, subjectOf } from '../../challenge/index.js';
+import { isSameMove } from '../patterns.js';
 import type { Board } from './board.js';
-import { isPartition, movesAt, partitionInto } from './places.js';
+import { barMoves, isPartition, movesAt, partitionInto } from './places.js';
 
 const GROUPS = ['server', 'client', 'cluster', 'link', 'message'] as const;
 
@@ -14,7 +15,7 @@ export function actorOf(current: () => Board): Actor {
   const offered = () => current().session.playable;
   return {
     canAct: () => offered().length > 0,
-    hasMoves: (run, selection) => movesAt(selection, offered(), run).length > 0,
+    hasMoves: (run, selection) => movesAt(selection, menuMoves(current()), run).length > 0,
     menuOf: (run, selection) => menuOf(current(), run, selection),
     partitions: {
       areOffered: () => offered().some(isPartition),
@@ -27,11 +28,18 @@ export function actorOf(current: () => Board): Actor {
   };
 }
 
+/** The bar's moves are within reach without a menu. Heal is in both, because one looks for it at a cut link. */
+function menuMoves({ session }: Board): Move[] {
+  const { placeless } = barMoves(session.own);
+  const isInBar = (move: Move) => move.type === 'wait' || placeless.some((one) => isSameMove(one, move));
+  return session.playable.filter((move) => move.type === 'heal' || !isInBar(move));
+}
+
 function menuOf(board: Board, run: Run, selection: Selection): MenuContent | null {
   const { session, words } = board;
   const title = titleOf(board, run, selection);
   if (title === null || session.playable.length === 0) return null;
-  const moves = movesAt(selection, session.playable, run);
+  const moves = movesAt(selection, menuMoves(board), run);
   const item = (move: Move): MenuItem => ({
     name: move.type,
     label: board.moveText({ move }),

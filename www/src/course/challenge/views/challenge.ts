@@ -113,6 +113,7 @@ class ChallengeShell {
     const { store } = this.playground;
     const before = this.#findAnnouncements();
     const hadQuestion = this.#root.querySelector('.question') !== null;
+    const replayFrom = this.#session.peek()?.state.replayFrom;
     const draw = () => {
       const session = this.#session.peek();
       if (!session || !store.run) return;
@@ -124,16 +125,16 @@ class ChallengeShell {
       const news = [...this.#findAnnouncements()].filter(([text]) => !before.has(text));
       const added = news.map(([, element]) => element);
       const first = added.find((element) => element.matches('.hint') || !element.closest('.task'));
-      // On a phone, the stage may be out of view after a question. Scroll back, because it shows the next move or the
-      // replay of a win.
+      // On a phone, the stage may be out of view after a question, and when the deciding moment is asked for.
       const isAnswered = hadQuestion && !this.#root.querySelector('.question');
+      const isReplaying = session.state.replayFrom && session.state.replayFrom !== replayFrom;
       const ring = this.#root.querySelector('[data-view="ring"]');
       for (const element of [
-        isAnswered ? this.#root.querySelector('.goal-track') : null,
+        isAnswered || isReplaying ? this.#root.querySelector('.goal-track') : null,
         // A hint pushes the stage down.
         first?.matches('.hint') ? ring : null,
         first?.closest('.win, .question, [data-verdict="failed"]') ?? first,
-        // The replay of a win and its title matter more than the score below them.
+        // The result of a win and its title matter more than the score below them.
         ...(first?.closest('.win') ? [ring, first] : []),
       ])
         element?.scrollIntoView({ block: 'nearest' });

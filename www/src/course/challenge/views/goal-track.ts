@@ -10,7 +10,7 @@ import { isPartition, serversOf } from './places.js';
 export function goalTrack(board: Board): TemplateResult {
   const { session, words, text } = board;
   const { challenge, attempt } = session;
-  const { parts, heldMs, solved } = attempt.status;
+  const { parts, heldMs } = attempt.status;
   const moves = attempt.moves.map(({ move }) => move);
   const segment = (part: Part, i: number) => {
     if ('limit' in part) return nothing;
@@ -18,17 +18,21 @@ export function goalTrack(board: Board): TemplateResult {
     return html`<progress data-state=${parts[i] ?? 'open'} .value=${parts[i] === 'met' ? 1 : held}></progress>`;
   };
   const limit = (part: Part, i: number) =>
-    'limit' in part && !solved
+    'limit' in part
       ? html`<span class="limit" data-state=${parts[i] ?? 'open'}>${text(part)} <b>${countedMoves(part, moves)}/${part.limit}</b></span>`
       : nothing;
-  return html`<div class="goal-track ${solved ? 'won' : ''}">
+  return html`<div class="goal-track">
     <div class="segments" aria-hidden="true">${challenge.goal.map(segment)}</div>
-    <p class="current-goal">${headline(board)}</p>
-    <p class="goal-notes">${challenge.goal.map(limit)}${session.isUntouched ? html`<span>${howToMove(board) ?? words.paused}</span>` : nothing}</p>
+    <div class="stacked">
+      <p class="current-goal">${headline(board)}</p>
+      ${challenge.goal.map((part) => ('limit' in part ? nothing : html`<p inert>${partLine(board, part)}</p>`))}
+    </div>
+    <p class="goal-notes">${challenge.goal.map(limit)}<span ?inert=${!session.isUntouched}>${howToMove(board) ?? words.paused}</span></p>
   </div>`;
 }
 
-function headline({ session, t, words, text }: Board): TemplateResult {
+function headline(board: Board): TemplateResult {
+  const { session, t, words, text } = board;
   const { challenge, attempt, explainedEvent } = session;
   const { parts, deadEnd, solved } = attempt.status;
   if (explainedEvent && session.isAtDecision) {
@@ -38,14 +42,17 @@ function headline({ session, t, words, text }: Board): TemplateResult {
   }
   if (parts.includes('failed')) return html`<b>${deadEnd ? words.deadEnd : words.overLimit}</b>`;
   const part = challenge.goal[parts.indexOf('current')];
-  if (!part) return html`<b>${solved ? words.solutionEnds : words.goBack}</b>`;
-  const all = challenge.goal.filter((one) => !('limit' in one));
+  return part ? partLine(board, part) : html`<b>${solved ? words.solutionEnds : words.goBack}</b>`;
+}
+
+function partLine({ session, words, text }: Board, part: Part): TemplateResult {
+  const all = session.challenge.goal.filter((one) => !('limit' in one));
   return html`<b>${words.currentPart(all.indexOf(part) + 1, all.length)}</b> ${'answer' in part ? words.answerNow : text(part)}`;
 }
 
-/** Says what can be tapped, if anything can. */
-function howToMove({ session: { playable }, words }: Board): string | undefined {
-  const placed = playable.filter((move) => serversOf(move).length > 0);
+/** Says what can be tapped at the start, if anything can. */
+function howToMove({ session: { own }, words }: Board): string | undefined {
+  const placed = own.firstOffered.filter((move) => serversOf(move).length > 0);
   if (placed.length === 0) return undefined;
   if (placed.some(isPartition)) return words.howTo.partition;
   const kinds = placed.map((move) => subjectOf(move).kind);

@@ -1,54 +1,58 @@
-// The offered moves as buttons: a bar below the stage, and a list of those that can also be made on it.
+// The offered moves as buttons: a bar below the stage, and a list beside it. A button that does not apply keeps its place.
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { type Move, subjectOf } from '../../challenge/index.js';
 import type { Board } from './board.js';
-import { serversOf } from './places.js';
+import { barMoves, serversOf } from './places.js';
 
-const GROUPS = ['client', 'server', 'link', 'message', 'cluster'] as const;
+const GROUPS = ['client', 'server', 'link', 'cluster', 'more', 'message'] as const;
 
 function moveButtons(board: Board, moves: readonly Move[]): unknown {
   const { session, words } = board;
+  const playable = new Set(session.playable.map((move) => JSON.stringify(move)));
   const button = (move: Move) => {
+    const isEnabled = playable.has(JSON.stringify(move));
     const isPlainWait = move.type === 'wait' && !move.until && !move.ms;
     const hint = isPlainWait ? words.waitHint : move.type === 'wait' && move.until ? words.changeHint : nothing;
-    return html`<button type="button" class=${isPlainWait ? 'primary' : ''} data-move=${move.type} title=${hint}
-      @click=${() => board.run(() => session.play(move))}>${board.moveText({ move })}</button>`;
+    return html`<button type="button" class=${isPlainWait ? 'primary' : ''} data-move=${move.type} title=${hint} aria-disabled=${!isEnabled}
+      @click=${() => isEnabled && board.run(() => session.play(move))}>${board.moveText({ move })}</button>`;
   };
   return repeat(moves, (move) => JSON.stringify(move), button);
 }
 
-/** What is always within reach: the moves that have no place on the stage, the waits, Hint and Undo. After a win, the way on. */
+/** What is always within reach: the waits, moves that have no place on the stage, Hint and Undo. */
 export function playBar(board: Board): TemplateResult | typeof nothing {
-  const { session, words, button } = board;
-  const { challenge, playable, attempt, state } = session;
+  const { session, words } = board;
+  const { challenge, attempt, state } = session;
   if (state.scene.kind === 'replay') return nothing;
-  const waits = playable.filter(({ type }) => type === 'wait');
-  const placeless = playable.filter((move) => !waits.includes(move) && serversOf(move).length === 0);
-  const isWon = attempt === session.own && attempt.status.solved;
-  const invite = button('invite', words.invite, () => session.invite());
-  // A button that has nothing left to do keeps its place and the focus.
+  const { waits, placeless } = barMoves(session.own);
   const help = (name: string, label: string, title: string, isEnabled: boolean, work: () => void) =>
     html`<button type="button" data-do=${name} title=${title} aria-disabled=${!isEnabled}
       @click=${() => isEnabled && board.run(work)}>${label}</button>`;
+  const hasHint = session.isTrying && state.hints < challenge.hints.length;
   return html`
     ${placeless.length > 0 ? html`<div class="move-row placeless">${moveButtons(board, placeless)}</div>` : nothing}
     <div class="move-row">
-      ${isWon ? html`<slot name="next"></slot>${invite}` : moveButtons(board, waits)}
+      ${moveButtons(board, waits)}
       <div class="move-help">
-        ${session.isTrying && challenge.hints.length > 0 ? help('hint', words.hint, words.nextHint, state.hints < challenge.hints.length, () => session.hint()) : nothing}
+        ${challenge.hints.length > 0 ? help('hint', words.hint, words.nextHint, hasHint, () => session.hint()) : nothing}
         ${help('undo', words.undo, words.undoLast, attempt.moves.length > 0, () => session.undo())}
       </div>
     </div>`;
 }
 
-/** The moves of the stage's menus, grouped by what they act on. */
+/** The other moves: those of the start by what they act on, then later ones in order, and last those on messages in flight. */
 export function offered(board: Board): TemplateResult {
   const { session, words } = board;
-  const placed = session.playable.filter((move) => serversOf(move).length > 0);
+  const { own, playable, isLookingBack } = session;
+  const inBar = Object.values(barMoves(own)).flat();
+  const isOnMessage = (move: Move) => subjectOf(move).kind === 'message';
+  const kept = own.everOffered().filter((move) => !inBar.includes(move) && !isOnMessage(move));
+  const groupOf = (move: Move) =>
+    own.firstOffered.includes(move) && move.type !== 'wait' ? subjectOf(move).kind : 'more';
   const group = (kind: (typeof GROUPS)[number]) => {
-    const moves = placed.filter((move) => subjectOf(move).kind === kind);
+    const moves = kind === 'message' ? playable.filter(isOnMessage) : kept.filter((move) => groupOf(move) === kind);
     // Each server has a row of its own.
     const rowOf = (move: Move) => (kind === 'server' ? (serversOf(move)[0] ?? 0) : 0);
     const inRow = (id: number) => moves.filter((move) => rowOf(move) === id);
@@ -61,7 +65,7 @@ export function offered(board: Board): TemplateResult {
   };
   return html`
     <h3 class="section-title">${words.nextMove}</h3>
-    <p class="quiet">${session.isLookingBack ? words.lookingBack : words.paused}</p>
+    <p class="quiet stacked"><span ?inert=${isLookingBack}>${words.paused}</span><span ?inert=${!isLookingBack}>${words.lookingBack}</span></p>
     ${GROUPS.map(group)}
   `;
 }

@@ -2,12 +2,12 @@
 
 import type { Run } from '../../../engine/run.js';
 import { KIND_NAMES, type Selection } from '../../../model/index.js';
-import { type Move, subjectOf } from '../../challenge/index.js';
+import { type Attempt, type Move, subjectOf } from '../../challenge/index.js';
 
 /** The fields of an action that name a server. */
 const SERVER_FIELDS = ['server', 'target', 'addLearner', 'addVoter', 'demote', 'remove'];
 
-/** The servers in whose menus a move is. A move without any, such as a request that finds the leader, has a button instead. */
+/** The servers that a move acts on. Some have none, such as a request that finds the leader. */
 export function serversOf(move: Move): number[] {
   const subject = subjectOf(move);
   if (subject.kind === 'link') return [subject.a, subject.b];
@@ -19,9 +19,17 @@ export function serversOf(move: Move): number[] {
   return SERVER_FIELDS.flatMap((field): number | [] => Object(move)[field] ?? []);
 }
 
-/** Those of the moves that belong in the menu of a server, a link or a message. */
+/** The bar never grows and must leave room for the cluster, so it has only moves of the start, and few of them. */
+export function barMoves({ firstOffered }: Attempt): { waits: Move[]; placeless: Move[] } {
+  const waits = firstOffered.filter(({ type }) => type === 'wait');
+  const placeless = firstOffered.filter((move) => move.type !== 'wait' && serversOf(move).length === 0);
+  return { waits: waits.slice(0, 4), placeless: placeless.slice(0, 2) };
+}
+
+/** Those of the moves that belong in the menu of a server, a link or a message. A move without servers is in each server's. */
 export function movesAt(selection: Selection, moves: readonly Move[], run: Run): Move[] {
-  if (selection.kind === 'server') return moves.filter((move) => serversOf(move).includes(selection.id));
+  if (selection.kind === 'server')
+    return moves.filter((move) => serversOf(move).length === 0 || serversOf(move).includes(selection.id));
   if (selection.kind === 'message') return moves.filter((move) => messageOf(move, run) === selection.id);
   const { a, b } = selection;
   const isCut = run.frame().cut(a, b) || run.frame().cut(b, a);

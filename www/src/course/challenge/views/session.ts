@@ -1,4 +1,4 @@
-import { batch, computed, effect, signal } from '@preact/signals-core';
+import { batch, computed, signal } from '@preact/signals-core';
 import type { Run } from '../../../engine/run.js';
 import { hasReached, type Position, placeOf } from '../../../model/figure/story.js';
 import type { Source } from '../../../state/sources/source.js';
@@ -70,8 +70,6 @@ export class ChallengeSession {
     const { header } = run.frame();
     return hasReached(header, state.playing ? replayFrom : event) && header.timeMs < event.timeMs + 1;
   });
-  /** Cancels the replay that waits for the last move's animation. */
-  #cancelReplay = (): void => {};
   /** Counts the changes of scene, so that one that was slow to open does not replace a later one. */
   #turn = 0;
 
@@ -164,7 +162,6 @@ export class ChallengeSession {
       this.#retell();
       if (move.type === 'wait') this.#animate(before, attempt.position, SPEED);
     });
-    if (attempt === this.own && this.explainedEvent) this.#replayAfterAnimation();
   }
 
   /** Takes back the last `count` moves. */
@@ -210,7 +207,6 @@ export class ChallengeSession {
     const event = this.explainedEvent;
     const { story, storyPlayer } = this.#store;
     if (!event || !story || !storyPlayer) return;
-    this.#cancelReplay();
     storyPlayer.show(Math.max(0, placeOf(story, event) - REPLAY_SPAN));
     const { step, timeMs } = this.run.frame().header;
     const replayFrom = { step, timeMs };
@@ -248,7 +244,6 @@ export class ChallengeSession {
   #change(work: () => void): void {
     const isOwn = this.attempt === this.own;
     this.#turn++;
-    this.#cancelReplay();
     this.#store.player?.pause();
     batch(() => {
       this.say('');
@@ -272,7 +267,6 @@ export class ChallengeSession {
   /** The views get a new run, so that they forget what they knew of later steps. */
   #show(scene: Scene): void {
     this.#turn++;
-    this.#cancelReplay();
     batch(() => {
       this.#set({ scene, replayFrom: null });
       this.run = this.#runOf(scene.attempt);
@@ -317,20 +311,6 @@ export class ChallengeSession {
     storyPlayer.goal = goal;
   }
 
-  /** The winning move is shown to its end first. A learner who pauses it gets no replay. */
-  #replayAfterAnimation(): void {
-    const turn = this.#turn;
-    this.#cancelReplay = effect(() => {
-      if (this.#store.state.playing) return;
-      // An effect may not change what it reads.
-      queueMicrotask(() => {
-        if (turn !== this.#turn) return;
-        this.#cancelReplay();
-        if (!this.isLookingBack) this.replayDecision();
-      });
-    });
-  }
-
   #report(): void {
     const { hints, sawSolution, link } = this.state;
     this.#store.host.notify('challengechange', {
@@ -344,7 +324,6 @@ export class ChallengeSession {
 
   #dispose(): void {
     this.#turn++;
-    this.#cancelReplay();
     const { scene } = this.#state.peek();
     const attempts = [this.own, scene.attempt, ...(scene.kind === 'replay' ? [scene.of.attempt] : [])];
     for (const attempt of new Set(attempts)) attempt.dispose();

@@ -27,6 +27,7 @@ const en = {
     link: 'Links',
     message: 'Messages in flight',
     cluster: 'Cluster',
+    more: 'More moves',
   },
   verbs: {
     cut: 'Cut',
@@ -126,7 +127,14 @@ const zh: typeof en = {
   waitHint: '运行到状态发生变化、且没有消息在传输为止',
   changeHint: '运行到角色、投票、日志或客户端结果发生变化为止',
   paused: '只有选择等待，时间才会前进。',
-  groups: { client: '客户端', server: '节点', link: '链路', message: '传输中的消息', cluster: '集群' },
+  groups: {
+    client: '客户端',
+    server: '节点',
+    link: '链路',
+    message: '传输中的消息',
+    cluster: '集群',
+    more: '更多操作',
+  },
   verbs: {
     cut: '切断',
     mend: '恢复',

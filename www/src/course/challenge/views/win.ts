@@ -19,13 +19,14 @@ export function win(board: Board, feedback: unknown): TemplateResult {
       <p class="prose">${marked(why)}</p>
       ${isOwn ? scores(board) : nothing}
     </div>
-    ${copiedLink(board, 'invitation')}
     ${more ? html`<p class="prose">${marked(more)}</p>` : nothing}
     ${feedback}
     ${isOwn ? bestAnswer(board) : nothing}
     <div class="choices">
+      ${copiedLink(board, 'invitation')}
       ${explainedEvent ? button('show-event', words.showEvent, () => session.replayDecision()) : nothing}
       ${challenge.without ? button('replay', isOwn ? words.replay : words.replaySolution, () => session.replayWithRule()) : nothing}
+      ${isOwn ? html`<div class="move-row"><slot name="next"></slot>${button('invite', words.invite, () => session.invite())}</div>` : nothing}
     </div>
   </div>`;
 }
