@@ -23,7 +23,7 @@ import {
 import { segmented, TYPING_MS } from './fields.js';
 import { FilmSection } from './film/section.js';
 import { form } from './form.js';
-import { FileBar } from './html-file/bar.js';
+import { FileBar, openingButton } from './html-file/bar.js';
 import { optionsForTitle, withView } from './options.js';
 import { type Output, outputView } from './output.js';
 import { PictureSection } from './picture/section.js';
@@ -239,9 +239,8 @@ function draw(): void {
         </div>
         ${tab === 'film' ? film.view({ language, figure: preview.status === 'ready' ? figure : null, width: width === 'blog' ? 680 : 360 }) : nothing}
         <div class="preview" data-width=${width} ?inert=${tab === 'picture'}>
-          ${preview.status === 'loading' && !figure ? loadingNote : nothing}
           ${preview.box}
-          ${segmented('width', t.width, t.widths, width, resize)}
+          ${preview.status === 'loading' && !figure ? loadingNote : html`<div class="beside">${segmented('width', t.width, t.widths, width, resize)}${openingButton(preview, language)}</div>`}
         </div>
       </section>
       ${fileBar.view(language, recent.view(language))}`,

@@ -86,8 +86,6 @@ test('a run becomes a file that plays offline, and reopens with its captions', {
   await caption(file.figure, 'x = 1');
 
   const again = await builder({});
-  // This button moves the others when it appears.
-  await again.getByRole('button', { name: /^Opens at/ }).waitFor();
   const [chooser] = await Promise.all([again.waitForEvent('filechooser'), button(again, 'Open a file').click()]);
   await chooser.setFiles(await onDisk(html));
   await expect.poll(() => firstCaption(again).inputValue()).toBe(MARKUP);

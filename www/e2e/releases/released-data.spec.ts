@@ -347,7 +347,6 @@ describe.each(RELEASES.slice(9))('the files, staged runs and stacks of %s', (rel
   test('a figure as one HTML file opens on the Embed page, with its title and its captions', async () => {
     const { moments } = JSON.parse(fixture(release, 'embed-page.json')).edited;
     const { page, problems } = await site.visit('embed-builder.html');
-    await page.getByRole('button', { name: /^Opens at/ }).waitFor();
     const [chooser] = await Promise.all([
       page.waitForEvent('filechooser'),
       page.getByRole('button', { name: 'Open a file', exact: true }).click(),

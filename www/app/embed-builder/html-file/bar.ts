@@ -68,7 +68,7 @@ export class FileBar {
         <p id="no-download" data-preview=${preview.status}>${obstacle ?? nothing}</p>
         <button type="button" class="primary" aria-describedby="no-download" ?disabled=${obstacle !== null} @click=${() => this.download(language)}>${this.#isPacking ? t.packing : t.download}</button>
         <button type="button" title=${t.aboutOpen} @click=${() => this.#picker.click()}>${t.open}</button>
-        ${this.#picker}${more}${openingButton(preview, t)}
+        ${this.#picker}${more}
       </div>
       ${this.#nextSteps.dialog}`;
   }
@@ -118,7 +118,8 @@ export class FileBar {
 }
 
 /** The preview of a text follows the cursor, so it need not show where the file opens. A post's list of captions marks that. */
-function openingButton(preview: Preview, t: Strings): TemplateResult | typeof nothing {
+export function openingButton(preview: Preview, language: Language): TemplateResult | typeof nothing {
+  const t = STRINGS[language];
   const { loaded, figure } = preview;
   if (!loaded || !figure?.script || figure.link) return nothing;
   return html`<button type="button" class="opening" title=${t.aboutOpening} @click=${() => preview.showOpening()}>${t.opensAt(loaded.opening)}</button>`;
