@@ -58,13 +58,12 @@ test.each(['wh', 'wwh', 'hw', 'hpwh', 'whpwwh'])('partition, %s: no confirmed wr
 });
 
 test.each([
-  ['p01h', ['gas']],
-  ['p10h', ['gas']],
-  ['p0011h', ['gas', 'gas']],
-  ['p0h', []],
-  ['0p1h', ['rent', 'gas']],
-  ['01ph', ['rent', 'gas']],
-  ['p01hp01h', ['gas', 'gas']],
+  ['01h', ['gas']],
+  ['10h', ['gas']],
+  ['0011h', ['gas', 'gas']],
+  ['0h', []],
+  ['h1', ['gas']],
+  ['01hp01h', ['gas', 'gas']],
 ])('split brain, %s: one log survives, with %j', async (order, payments) => {
   using cluster = await play('split-brain', order);
   expect(logsOf(cluster).map((log) => log.match(/\w+(?==paid)/g) ?? [])).toEqual([payments]);

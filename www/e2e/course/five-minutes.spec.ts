@@ -64,7 +64,6 @@ const PROMISES: Record<string, { moves: Suggestion[]; balances: number[]; number
   },
   'split-brain': {
     moves: [
-      ['partition', { en: /both lead/, zh: /都是 Leader/ }],
       ['button', { en: /rent = paid: confirmed/, zh: /房租 = 已交：已确认/ }],
       ['button', { en: /gas = paid: confirmed/, zh: /电费 = 已交：已确认/ }],
       ['heal', { en: /confirmed write is lost: rent = paid/, zh: /已确认的写入丢失了.*房租/ }],
@@ -133,6 +132,24 @@ for (const language of LANGUAGES)
     await expect.poll(() => faults(page)).toEqual([]);
     expect(problems).toEqual([]);
   });
+
+test.for([
+  ['en', /Wait for the new leader, then press/, 'State Machine Safety'],
+  ['zh', /等新 Leader 选出来，再点/, '状态机安全性'],
+] as const)(
+  'in %s, the text waits for the election, and teaches the property that is violated',
+  async ([language, wait, property]) => {
+    const { page } = await site.visit(fiveMinutesPath(language), PHONE);
+    await expect.poll(() => page.locator('blockquote:has(+ #election)').innerText()).toMatch(wait);
+    const figure = await figureOf(page, 'split-brain');
+    const named = await page.locator('blockquote:has(+ #split-brain) em').allTextContents();
+    const buttons = figure.locator('[data-move]:not([data-move="reset"])');
+    await expect.poll(() => buttons.allTextContents()).toEqual(named);
+    for (const button of await buttons.all()) await button.click();
+    await expect.poll(() => figure.locator('.violated').innerText()).toContain(property);
+    await expect.poll(() => page.locator('article strong').allTextContents()).toContain(property);
+  },
+);
 
 test('Next is the only filled button, with or without moves', async () => {
   const { page } = await site.visit(fiveMinutesPath('en'), PHONE);
