@@ -71,3 +71,9 @@ test('the chosen speed also holds in the next run', async () => {
   await figure.locator('.modified').waitFor();
   await expect.poll(speed).toBe(chosen);
 });
+
+test('a Chinese title wraps between its words', async () => {
+  const { page } = await open('zh/figure-8.html');
+  const word = page.locator('h1 .word', { hasText: '多数派' });
+  await expect.poll(() => word.evaluate((node) => node.getClientRects().length)).toBe(1);
+});

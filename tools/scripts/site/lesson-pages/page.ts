@@ -152,7 +152,14 @@ function place({ t, root, plain, topic, chapter, scenario, parent }: Context): s
 
 function titleHtml({ plain, scenario }: Context): string {
   const { name, colon, question } = splitTitle(plain(scenario.title));
-  return `<span class="topic">${name}<span>${colon}</span></span>${question}`;
+  return `<span class="topic">${name}<span>${colon}</span></span>${question.replace(/\p{Script=Han}+/gu, wholeWords)}`;
+}
+
+/** Keeps a line from breaking inside a Chinese word. A single character joins the word before it, as 派 does in 多数派. */
+function wholeWords(text: string): string {
+  const segments = [...new Intl.Segmenter('zh', { granularity: 'word' }).segment(text)];
+  const parts = segments.map(({ segment }, i) => (i > 0 && segment.length > 1 ? ` ${segment}` : segment));
+  return parts.join('').replace(/ ?(\S+)/g, '<span class="word">$1</span>');
 }
 
 /** What Next leads through: the main run, the run that it is compared with, and the task. */
