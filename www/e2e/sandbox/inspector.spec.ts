@@ -41,8 +41,11 @@ test('a leader is asked why: the chain ends with its election, and each cause le
   await expect.poll(() => element.locator('[data-panel="events"]').getAttribute('aria-selected')).toBe('true');
   await expect.poll(async () => (await causes()).length).toBeGreaterThan(3);
   await expect.poll(() => element.locator('.cause .section').last().textContent()).toBe('§5.2');
+  // The run is past the election.
+  await expect.poll(() => element.locator('.cause .here').count()).toBe(0);
 
   await element.locator('.cause .plain').nth(1).click();
+  await expect.poll(() => element.locator('.cause .here').allTextContents()).toEqual(['now']);
   const { step, headStep } = await position(element);
   expect(step).toBeLessThan(headStep);
   // The chain stays, and says where in it the reader is.

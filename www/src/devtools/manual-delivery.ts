@@ -2,6 +2,7 @@
 
 import { onSettledChange } from '../engine/settled-change.js';
 import type { Cluster } from '../engine.js';
+import { holdsEveryLink } from '../model/reach/links.js';
 import { whileAlive } from '../state/failure.js';
 import type { DebugTarget } from './target.js';
 
@@ -10,11 +11,7 @@ const ENDED =
   'and a seek or Undo to an earlier step end it. Call raft.manual(true) again.';
 
 /** Whether every link is held. */
-export function isManual(cluster: Cluster): boolean {
-  const frame = cluster.frame();
-  const ids = frame.servers.map(({ id }) => id);
-  return ids.length > 1 && ids.every((a) => ids.every((b) => a === b || frame.link(a, b)?.held));
-}
+export const isManual = (cluster: Cluster): boolean => holdsEveryLink(cluster.frame());
 
 export class ManualDeliveryWatch {
   readonly #target: DebugTarget;

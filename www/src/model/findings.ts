@@ -1,3 +1,4 @@
+import type { VoterSet } from './cluster/majority.js';
 import type { ExtraTimeoutCause } from './events/extra-timeouts.js';
 import type { ReadBlock } from './index.js';
 import type { LinkFault } from './reach/reach.js';
@@ -37,7 +38,15 @@ export type Finding =
    */
   | { kind: 'noQuorum'; have: number; need: number; missing: Missing[]; joint: boolean; isTemporary: boolean }
   /** Too few voters can follow the leader, although enough of them reach each other. */
-  | { kind: 'minorityLeader'; leader: number; have: number; need: number; missing: Missing[]; isIrreplaceable: boolean }
+  | {
+      kind: 'minorityLeader';
+      leader: number;
+      of: VoterSet;
+      have: number;
+      need: number;
+      missing: Missing[];
+      isIrreplaceable: boolean;
+    }
   | { kind: 'partitioned'; sides: Side[] }
   | { kind: 'oneWay'; from: number; to: number }
   /** The highest loss rate between running servers, and the directions that have it. `null` stands for all. */
@@ -49,7 +58,7 @@ export type Finding =
   | { kind: 'staleLeader'; server: number; term: number; newer: number; newerTerm: number }
   /** A member's term is above the leader's, so its next reply deposes the leader. */
   | { kind: 'laterTerm'; server: number; term: number; leader: number }
-  | { kind: 'electing'; server: number; term: number; have: number; need: number; pre: boolean }
+  | { kind: 'electing'; server: number; term: number; of: VoterSet; have: number; need: number; pre: boolean }
   /** A server's election timer ran out and started no election. */
   | { kind: 'extraTimeout'; server: number; cause: ExtraTimeoutCause }
   /** There is no leader and no candidate. */
@@ -59,6 +68,7 @@ export type Finding =
       leader: number;
       isOld?: boolean;
       index: number;
+      of: VoterSet;
       have: number;
       need: number;
       missing: Missing[];

@@ -1,5 +1,6 @@
 import type { Happening } from '../../engine/views.js';
 import { englishEvent } from '../../engine/wording/events.js';
+import type { VoterSet } from '../../model/cluster/majority.js';
 
 const STEP_DOWN_CAUSES = {
   noReplies: 'no majority has replied for an election timeout',
@@ -12,3 +13,6 @@ export function happened(event: Happening): string {
   if (event.kind !== 'becomeFollower' || event.data.reason.type !== 'noQuorum') return englishEvent(event);
   return `S${event.server} steps down in term ${event.data.term}: ${STEP_DOWN_CAUSES[event.stepDownCause ?? 'unknown']}`;
 }
+
+/** Which half of a joint configuration a count is about. */
+export const amongVoters = (of: VoterSet): string => (of === 'all' ? '' : ` among the ${of} voters`);

@@ -1,6 +1,7 @@
 import { englishBlock } from '../../engine/wording/events.js';
 import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../model/events/extra-timeouts.js';
 import type { Absence, Finding, Missing, UnknownCommit } from '../../model/findings.js';
+import { amongVoters } from './events.js';
 
 /** The end of a sentence that says that a server waits longer. */
 export function extraTimeoutInEnglish({ reasons }: ExtraTimeoutCause): string {
@@ -29,7 +30,7 @@ export function findingInEnglish(found: Finding): string {
     case 'noQuorum':
       return `No majority${found.joint ? ' in one half of the joint configuration' : ''}: have ${found.have}, need ${found.need}, missing ${missing(found.missing)}.${found.isTemporary ? ' There is a majority whenever the flapping links are up.' : ''}`;
     case 'minorityLeader':
-      return `Leader S${found.leader} has no majority: have ${found.have}, need ${found.need}, missing ${missing(found.missing)}.${found.isIrreplaceable ? ' Nobody can replace it: it does not step down, and servers that still hear it refuse to vote.' : ''}`;
+      return `Leader S${found.leader} has no majority${amongVoters(found.of)}: have ${found.have}, need ${found.need}, missing ${missing(found.missing)}.${found.isIrreplaceable ? ' Nobody can replace it: it does not step down, and servers that still hear it refuse to vote.' : ''}`;
     case 'partitioned':
       return `The network is partitioned: ${found.sides.map(({ servers, enough }) => `${list(servers)} ${enough ? '(a majority)' : '(no majority)'}`).join('; ')}.`;
     case 'oneWay':
@@ -45,13 +46,13 @@ export function findingInEnglish(found: Finding): string {
     case 'laterTerm':
       return `S${found.server} is already in term ${found.term}. Leader S${found.leader} will step down when a reply tells it so.`;
     case 'electing':
-      return `S${found.server} ${found.pre ? `runs a pre-vote for term ${found.term}` : `is a candidate in term ${found.term}`} and has ${found.have} of the ${found.need} votes needed.`;
+      return `S${found.server} ${found.pre ? `runs a pre-vote for term ${found.term}` : `is a candidate in term ${found.term}`} and has ${found.have} of the ${found.need} votes needed${amongVoters(found.of)}.`;
     case 'extraTimeout':
       return `S${found.server}’s election timer ran out and only restarted. It waits longer${extraTimeoutInEnglish(found.cause)}`;
     case 'leaderless':
       return `There is no leader. S${found.next} will time out first, in ${Math.round(found.ms)} ms.`;
     case 'notCommitted':
-      return `Leader S${found.leader} cannot commit entry ${found.index}${found.isOld ? '' : ' yet'}: it knows of ${found.have} of the ${found.need} copies needed. Waiting for ${missing(found.missing)}.`;
+      return `Leader S${found.leader} cannot commit entry ${found.index}${found.isOld ? '' : ' yet'}: it knows of ${found.have} of the ${found.need} copies needed${amongVoters(found.of)}. Waiting for ${missing(found.missing)}.`;
     case 'olderTerm':
       return `Leader S${found.leader} cannot commit entry ${found.index} just because a majority stores it: it is from the earlier term ${found.term} (§5.4.2). Committing an entry of term ${found.current} would commit it too.`;
     case 'unknownCommit':

@@ -12,6 +12,7 @@ import type {
 } from '../../engine/catalog/types.js';
 import type { CommitBlock, EventKind, Happening, StepDownCause } from '../../engine/views.js';
 import { givenSentence } from '../../engine/wording/events.js';
+import type { VoterSet } from '../../model/cluster/majority.js';
 import { chineseAction, compareAndSet } from './actions.js';
 import { chineseFact } from './facts.js';
 import { INVARIANTS } from './invariants.js';
@@ -46,9 +47,9 @@ export function chineseMessage(message: MessageData): string {
 
 /** Why a commit, a read or a leadership transfer is waiting at a server. */
 export const chineseBlock = {
-  commit: (server: number, block: CommitBlock, isOld = false): string => {
+  commit: (server: number, block: CommitBlock, isOld = false, of: VoterSet = 'all'): string => {
     const missing = block.missing.map((id) => `S${id}`).join('、');
-    return `${blocked(`S${server}`, block, isOld)}${missing === '' ? '' : `；${missing} 尚未确认`}`;
+    return `${blocked(`S${server}`, block, isOld, of)}${missing === '' ? '' : `；${missing} 尚未确认`}`;
   },
   read: (server: number, block: ReadBlock): string => waiting(`S${server}`, block),
   transfer: (server: number, block: TransferBlock): string =>
@@ -186,9 +187,12 @@ function denies(reason: VoteDenial): string {
   }
 }
 
-function blocked(who: string, reason: CommitReason, isOld = false): string {
+/** Which half of a joint configuration a count is about. */
+export const amongVoters = (of: VoterSet): string => ({ all: '', old: '在旧投票成员中', new: '在新投票成员中' })[of];
+
+function blocked(who: string, reason: CommitReason, isOld = false, of: VoterSet = 'all'): string {
   return reason.type === 'noQuorum'
-    ? `${who} ${isOld ? '无法' : '还不能'}提交条目 ${reason.index}：它只确认了 ${reason.have} 份副本，需要 ${reason.need} 份`
+    ? `${who} ${isOld ? '无法' : '还不能'}提交条目 ${reason.index}：它${amongVoters(of)}只确认了 ${reason.have} 份副本，需要 ${reason.need} 份`
     : `${who} 不能仅凭“已复制到多数派”就提交条目 ${reason.index}：它属于旧任期 ${reason.entryTerm}`;
 }
 

@@ -1,6 +1,6 @@
 import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../model/events/extra-timeouts.js';
 import type { Absence, Finding, Missing, UnknownCommit } from '../../model/findings.js';
-import { chineseBlock } from './events.js';
+import { amongVoters, chineseBlock } from './events.js';
 
 /** The end of a sentence that says that a server waits longer. */
 export function extraTimeoutInChinese({ reasons }: ExtraTimeoutCause): string {
@@ -29,7 +29,7 @@ export function findingInChinese(found: Finding): string {
     case 'noQuorum':
       return `${found.joint ? '联合配置的其中一方' : ''}凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。${found.isTemporary ? '抖动的链路恢复连通时，就能凑齐多数派。' : ''}`;
     case 'minorityLeader':
-      return `Leader S${found.leader} 凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。${found.isIrreplaceable ? '其他节点也无法取代它：它不会退位，仍能收到它心跳的节点又拒绝投票。' : ''}`;
+      return `Leader S${found.leader} ${amongVoters(found.of)}凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。${found.isIrreplaceable ? '其他节点也无法取代它：它不会退位，仍能收到它心跳的节点又拒绝投票。' : ''}`;
     case 'partitioned':
       return `存在网络分区：${found.sides.map(({ servers, enough }) => `${list(servers)}${enough ? '（多数派）' : '（不足多数派）'}`).join('；')}。`;
     case 'oneWay':
@@ -45,13 +45,13 @@ export function findingInChinese(found: Finding): string {
     case 'laterTerm':
       return `S${found.server} 已进入任期 ${found.term}。Leader S${found.leader} 从响应中得知后就会退位。`;
     case 'electing':
-      return `S${found.server} ${found.pre ? `正在为任期 ${found.term} 预投票` : `是任期 ${found.term} 的 Candidate`}：已得 ${found.have} 票，需要 ${found.need} 票。`;
+      return `S${found.server} ${found.pre ? `正在为任期 ${found.term} 预投票` : `是任期 ${found.term} 的 Candidate`}：${amongVoters(found.of)}已得 ${found.have} 票，需要 ${found.need} 票。`;
     case 'extraTimeout':
       return `S${found.server} 的选举定时器超时后只是重新计时。它在延长等待${extraTimeoutInChinese(found.cause)}`;
     case 'leaderless':
       return `目前没有 Leader。S${found.next} 将在 ${Math.round(found.ms)} ms 后最先选举超时。`;
     case 'notCommitted':
-      return `Leader S${found.leader} ${found.isOld ? '无法' : '还不能'}提交条目 ${found.index}：它只确认了 ${found.have} 份副本，需要 ${found.need} 份。正在等待 ${missing(found.missing)}。`;
+      return `Leader S${found.leader} ${found.isOld ? '无法' : '还不能'}提交条目 ${found.index}：它${amongVoters(found.of)}只确认了 ${found.have} 份副本，需要 ${found.need} 份。正在等待 ${missing(found.missing)}。`;
     case 'olderTerm':
       return `Leader S${found.leader} 不能仅凭“已复制到多数派”就提交条目 ${found.index}：它属于旧任期 ${found.term}（§5.4.2）。任期 ${found.current} 的条目提交时，它会随之提交。`;
     case 'unknownCommit':

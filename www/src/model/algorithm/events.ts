@@ -1,6 +1,7 @@
 // Maps each event to the rules that caused it. `messages.ts` handles the events that can only be explained with their request.
 
 import type { EventView } from '../../engine.js';
+import { hasBit } from '../cluster/configurations.js';
 import { countVoters } from '../cluster/majority.js';
 import { isSpareIn } from '../cluster/spares.js';
 import { causeOfExtraTimeout, isExtraTimeout } from '../events/extra-timeouts.js';
@@ -39,7 +40,7 @@ export function rowsOfEvent(handling: Handling, event: EventView): Row[] {
         ...(step.isOff('noOp') ? [row('noOp', 'off', 'noOp', null)] : []),
       ];
     case 'voteCounted':
-      return [row('countVote', 'done', 'countVote', data, event)];
+      return [countVoteRow(handling, event)];
     case 'entriesAppended':
       return [leaderAppendRow(handling, event)];
     case 'configurationChanged':
@@ -172,6 +173,24 @@ function becomeCandidateRows(handling: Handling, event: EventOf<'becomeCandidate
     return [row('preVote', 'passed', 'votesGranted', event.data), start('votesGranted')];
   }
   return [row('preVote', 'off', 'preVote', event.data), start('preVote')];
+}
+
+function countVoteRow(handling: Handling, event: EventOf<'voteCounted'>): Row {
+  const values = () => {
+    const { server, step } = handling;
+    const { configuration } = handling.before;
+    const { servers } = step.before.frame();
+    const earlier = servers[server - 1]?.votesGranted ?? 0;
+    let supporters = servers.map(({ id }) => id).filter((id) => hasBit(earlier, id));
+    // One step can end a pre-vote, start an election, and count several votes.
+    for (const { id, server: at, kind, data } of step.events) {
+      if (id > event.id || at !== server) continue;
+      if (kind === 'becomePreCandidate' || kind === 'becomeCandidate') supporters = [];
+      if (kind === 'voteCounted' && data.granted) supporters.push(data.voter);
+    }
+    return { ...event.data, supporters, counts: countVoters(configuration, (id) => supporters.includes(id)) };
+  };
+  return row('countVote', 'done', 'countVote', values, event);
 }
 
 /** A row for the safeguard that is switched off, if that keeps the vote from being persisted. */

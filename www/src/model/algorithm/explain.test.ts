@@ -66,6 +66,11 @@ function agrees({ rule, outcome, values }: Applied, cluster: Cluster): boolean {
     case 'commitMajority':
       if (cluster.rules().some(({ name, on }) => name === 'majority' && !on)) return true;
       return holds === values.counts.every(({ have, need }) => have >= need);
+    case 'countVote':
+      return (
+        values.supporters.includes(values.voter) === values.granted &&
+        new Set(values.supporters).size === values.supporters.length
+      );
     case 'backUp':
       return values.nextIndex <= values.from;
     case 'snapshotIsNew':

@@ -59,7 +59,7 @@ export interface RuleValues {
   randomTimeout: { ms: number };
 
   startElection: { term: number };
-  countVote: { voter: number; granted: boolean; preVote: boolean };
+  countVote: { voter: number; granted: boolean; preVote: boolean; supporters: number[]; counts: VoterCount[] };
   winElection: { term: number };
   yieldToLeader: { leader: number; term: number };
 

@@ -5,10 +5,12 @@ import type { Configuration } from './configurations.js';
 
 export type Voters = Pick<Configuration, 'voters' | 'votersOutgoing'>;
 
+/** `old` and `new` are the halves of a joint configuration. */
+export type VoterSet = 'all' | 'old' | 'new';
+
 /** How many of one set of voters agree, and how many a decision needs. */
 export interface VoterCount {
-  /** `old` and `new` are the halves of a joint configuration. */
-  of: 'all' | 'old' | 'new';
+  of: VoterSet;
   voters: readonly number[];
   have: number;
   need: number;

@@ -8,13 +8,17 @@ export type LinkTest = (from: number, to: number) => boolean;
 export const carriesMessages = (frame: Frame, from: number, to: number): boolean =>
   from === to || (!frame.cut(from, to) && !frame.link(from, to)?.held);
 
-/** Whether the link between two servers is neither cut nor held, in both directions. */
-export const exchangeMessages = (frame: Frame, a: number, b: number): boolean =>
-  carriesMessages(frame, a, b) && carriesMessages(frame, b, a);
+/** Like `carriesMessages`, but a held link counts, because the user can deliver its messages. */
+export const isUncut = (frame: Frame, from: number, to: number): boolean => from === to || !frame.cut(from, to);
+
+/** Whether the user delivers every message, as after `raft.manual(true)`. */
+export const holdsEveryLink = (frame: Frame): boolean =>
+  frame.servers.length > 1 &&
+  frame.servers.every((a) => frame.servers.every((b) => a.id === b.id || frame.link(a.id, b.id)?.held));
 
 /** Whether a server gets a leader's messages, accepts their term, and can answer. */
-export function canFollow(frame: Frame, losesAll: LinkTest, leader: FrameServer, id: number): boolean {
+export function canFollow(frame: Frame, carries: LinkTest, leader: FrameServer, id: number): boolean {
   const server = frame.servers[id - 1];
   if (server?.status !== STATUS.up || server.term > leader.term) return false;
-  return exchangeMessages(frame, leader.id, id) && !losesAll(leader.id, id) && !losesAll(id, leader.id);
+  return carries(leader.id, id) && carries(id, leader.id);
 }

@@ -5,7 +5,7 @@ import { isMember } from '../cluster/configurations.js';
 import { isQuorum, isRuleOn } from '../cluster/majority.js';
 import type { FrameServer } from '../index.js';
 import { Connectivity, isUp, quorumRulesOf } from './connectivity.js';
-import { canFollow, carriesMessages, exchangeMessages, type LinkTest } from './links.js';
+import { canFollow, carriesMessages, isUncut, type LinkTest } from './links.js';
 import { totalLossAt } from './total-loss.js';
 
 /** Why two servers exchange no messages. `lost`: their link loses every message. */
@@ -16,11 +16,12 @@ export class Reach extends Connectivity {
   readonly losesAll: (from: number, to: number) => boolean;
   readonly #state: RunState;
 
-  /** `state` is a step of the run's current branch. */
-  constructor(run: Run, state: RunState = run) {
+  /** `state` is a step of the run's current branch. With `countsHeld`, a held link carries messages, as the user can deliver them. */
+  constructor(run: Run, state: RunState = run, { countsHeld = false } = {}) {
     const frame = state.frame();
     const losesAll = totalLossAt(run, frame.header.step);
-    const carries = (from: number, to: number): boolean => carriesMessages(frame, from, to) && !losesAll(from, to);
+    const isOpen = countsHeld ? isUncut : carriesMessages;
+    const carries = (from: number, to: number): boolean => isOpen(frame, from, to) && !losesAll(from, to);
     super(state, { ...quorumRulesOf(state), carries, comparesTerms: true });
     this.losesAll = losesAll;
     this.#state = state;
@@ -30,17 +31,17 @@ export class Reach extends Connectivity {
     if (this.exchanges(a, b)) return undefined;
     const frame = this.#state.frame();
     if (frame.cut(a, b) || frame.cut(b, a)) return 'cut';
-    return exchangeMessages(frame, a, b) ? 'lost' : 'held';
+    return this.losesAll(a, b) || this.losesAll(b, a) ? 'lost' : 'held';
   }
 
   canFollow(leader: FrameServer, server: number): boolean {
-    return canFollow(this.#state.frame(), this.losesAll, leader, server);
+    return canFollow(this.#state.frame(), (from, to) => this.carries(from, to), leader, server);
   }
 
-  /** The groups into which cut and held links divide `servers`. */
+  /** The groups into which cut links divide `servers`. */
   sides(servers: readonly FrameServer[]): FrameServer[][] {
     const frame = this.#state.frame();
-    return connectedGroups(servers, (a, b) => exchangeMessages(frame, a, b));
+    return connectedGroups(servers, (a, b) => !frame.cut(a, b) && !frame.cut(b, a));
   }
 
   /** The same for links that are cut in both directions, as by a partition. */

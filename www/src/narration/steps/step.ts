@@ -91,7 +91,7 @@ export class Step {
   }
 
   readReach(): Reach {
-    return new Reach(this.#run, this.after);
+    return new Reach(this.#run, this.after, { countsHeld: true });
   }
 
   /** It moves the cursor of `Run.at`, but leaves it at this step. */

@@ -202,6 +202,17 @@ test('Previous change passes many ignored campaigns without reading the state at
   expect(at.mock.calls.length).toBeLessThan(50);
 });
 
+test('under manual delivery, a vote is not split while a voter can still be asked', async () => {
+  const run = await start([{ type: 'setRule', rule: 'voteStickiness', on: false }, { type: 'crash', server: 2 }, 30]);
+  attach(run).manual(true);
+  run.timeout(1);
+  run.timeout(3);
+  run.deliverAll({ from: 1, to: 4 });
+  expect(sentence(run)).not.toContain('split');
+  run.deliverAll({ from: 3, to: 5 });
+  expect(sentence(run)).toContain('The vote is split 2–2.');
+});
+
 test('the last vote of a tie says that the vote is split, and an election that is won does not', async () => {
   const run = await start([{ type: 'setRule', rule: 'voteStickiness', on: false }, { type: 'crash', server: 2 }, 30]);
   run.timeout(1);

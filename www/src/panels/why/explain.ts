@@ -76,20 +76,21 @@ export class ExplainView extends PanelView {
             : html`<button type="button" class="small" data-do="earlier" @click=${() => this.#showWhole(id)}>${t.earlierCauses(chain.length - shown.length)}</button>`
         }
         <ol>
-          ${shown.map((event) => this.#cause(event, event === chain[now], event.id === id, background.has(event.id)))}
+          ${shown.map((event) => this.#cause(event, event === chain[now], event.step === frame.header.step, event.id === id, background.has(event.id)))}
         </ol>
         <p class="quiet">${t.whyHint}</p>
       </section>
     `;
   }
 
-  #cause(event: EventView, here: boolean, last: boolean, isBackground: boolean): TemplateResult {
+  /** `here` marks the latest cause that has happened. The run is at its step only if `isNow`. */
+  #cause(event: EventView, here: boolean, isNow: boolean, last: boolean, isBackground: boolean): TemplateResult {
     const { t } = this;
     return html`<li class="event cause ${event.level} ${last ? 'asked' : ''} ${isBackground ? 'background' : ''}">
       <button type="button" class="plain" data-event=${event.id} aria-current=${here ? 'step' : nothing} @click=${() => this.emit('seekStep', event.step)}>
         ${eventText(t, event)}
         ${isBackground ? html`<span class="tag">${t.background}</span>` : nothing}
-        ${here ? html`<span class="here">${t.youAreHere}</span>` : nothing}
+        ${here && isNow ? html`<span class="here">${t.youAreHere}</span>` : nothing}
       </button>
       ${debugButton(t, () => this.emit('debug', { event: event.id }))}
     </li>`;

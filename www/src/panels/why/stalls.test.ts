@@ -196,7 +196,7 @@ test('a candidate between two configurations lacks the votes of the old one, too
 test('a candidate lacks votes', async () => {
   cluster = await Cluster.create({ servers: 3, seed: 1, rules: { preVote: false }, network: { manual: true } });
   cluster.timeout(2);
-  expect(find('electing')).toEqual({ kind: 'electing', server: 2, term: 1, have: 1, need: 2, pre: false });
+  expect(find('electing')).toEqual({ kind: 'electing', server: 2, term: 1, of: 'all', have: 1, need: 2, pre: false });
   const held = find('held');
   expect(held).toEqual({ kind: 'held', count: 2 });
   expect(held && remedies(held, cluster.frame())[0]?.type).toBe('deliver');

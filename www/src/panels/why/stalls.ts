@@ -19,6 +19,7 @@ import {
 } from '../../model/index.js';
 import { unknownCommit } from '../../model/logs/unknown-commit.js';
 import { isUp } from '../../model/reach/connectivity.js';
+import { holdsEveryLink } from '../../model/reach/links.js';
 import { Reach } from '../../model/reach/reach.js';
 import { TOTAL_LOSS } from '../../model/reach/total-loss.js';
 import { type LinkQualities, qualityOf } from '../../model/stage-facts.js';
@@ -45,7 +46,8 @@ export function readScene(run: Run, links: LinkQualities): Scene {
     servers: frame.servers.map(({ id }) => run.inspect(id)),
     majority: hasMajorityRule(run),
     links,
-    reach: new Reach(run),
+    // A single held link can be the obstacle. Manual delivery is a mode, and has a finding of its own.
+    reach: new Reach(run, run, { countsHeld: holdsEveryLink(frame) }),
   };
 }
 
@@ -199,14 +201,14 @@ function minorityLeader(scene: Scene, leader: FrameServer | undefined): Finding[
   if (!leader) return [];
   const { reach, majority } = scene;
   const follows = (id: number) => reach.canFollow(leader, id);
-  const { voters, have, need } = weakestCount(reach.configurationOf(leader), follows, majority);
+  const { of, voters, have, need } = weakestCount(reach.configurationOf(leader), follows, majority);
   if (have >= need || voters.length === 0) return [];
   const lacking = voters.filter((id) => !follows(id)).map((id) => missing(scene, id, leader));
   // A flapping link can give the leader its majority back, or free a follower to vote.
   const running = reach.voters.filter(isUp);
   const mayChange = running.some((a) => running.some((b) => scene.frame.link(a.id, b.id)?.flapping));
   const isIrreplaceable = reach.irreplaceableLeader === leader && !mayChange;
-  return [{ kind: 'minorityLeader', leader: leader.id, have, need, missing: lacking, isIrreplaceable }];
+  return [{ kind: 'minorityLeader', leader: leader.id, of, have, need, missing: lacking, isIrreplaceable }];
 }
 
 function network({ frame, reach }: Scene, up: readonly FrameServer[]): Finding[] {
@@ -221,7 +223,7 @@ function network({ frame, reach }: Scene, up: readonly FrameServer[]): Finding[]
   }
   const held = heldBack(frame).length;
   // While other messages are in transit, the cluster is not stalled.
-  if (held > 0 && !flying(frame).some(({ arrivesMs }) => arrivesMs >= 0)) found.push({ kind: 'held', count: held });
+  if (held > 0 && flying(frame).every((message) => waits(frame, message))) found.push({ kind: 'held', count: held });
   return found;
 }
 
@@ -235,9 +237,13 @@ function losses({ links }: Scene, up: readonly FrameServer[]): Finding[] {
 
 const flying = (frame: Frame): FrameMessage[] => frame.messages.slice(0, frame.header.messages);
 
+/** On a held link, a message keeps its time of arrival until that has passed. */
+const waits = (frame: Frame, { from, to, arrivesMs }: FrameMessage): boolean =>
+  arrivesMs < 0 || Boolean(frame.link(from, to)?.held);
+
 /** Messages that wait for manual delivery, not for a paused server. */
 function heldBack(frame: Frame): FrameMessage[] {
-  return flying(frame).filter(({ arrivesMs, to }) => arrivesMs < 0 && frame.servers[to - 1]?.status !== STATUS.paused);
+  return flying(frame).filter((one) => waits(frame, one) && frame.servers[one.to - 1]?.status !== STATUS.paused);
 }
 
 // ---------------------------------------------------------------- leadership
@@ -260,8 +266,8 @@ function campaigns(scene: Scene, up: readonly FrameServer[], afterTerm = 0): Fin
     const term = pre ? server.term + 1 : server.term;
     if ((!pre && server.role !== ROLE.candidate) || term <= afterTerm) return [];
     const hasVoted = (id: number) => hasBit(server.votesGranted, id);
-    const { have, need } = weakestCount(scene.reach.configurationOf(server), hasVoted, scene.majority);
-    return [{ kind: 'electing', server: server.id, term, have, need, pre }];
+    const { of, have, need } = weakestCount(scene.reach.configurationOf(server), hasVoted, scene.majority);
+    return [{ kind: 'electing', server: server.id, term, of, have, need, pre }];
   });
 }
 
@@ -314,10 +320,10 @@ function commit(scene: Scene, leader: FrameServer): Finding[] {
   }
   const index = entries[onQuorum.length]?.index;
   if (index === undefined) return found;
-  const { voters, have, need } = weakestCount(configuration, holds(index), majority);
+  const { of, voters, have, need } = weakestCount(configuration, holds(index), majority);
   const lacking = voters.filter((id) => !holds(index)(id)).map((id) => laggard(scene, leader, id, index));
   const standing = isOldLeader(leader, scene.frame) && { isOld: true };
-  return [...found, { kind: 'notCommitted', leader: leader.id, ...standing, index, have, need, missing: lacking }];
+  return [...found, { kind: 'notCommitted', leader: leader.id, ...standing, index, of, have, need, missing: lacking }];
 }
 
 function laggard(scene: Scene, leader: FrameServer, id: number, index: number): Missing {

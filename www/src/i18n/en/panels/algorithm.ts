@@ -3,6 +3,7 @@
 import { serverList, sign } from '../../../engine/wording/notation.js';
 import type { RuleGroup, RuleId, RuleValues } from '../../../model/algorithm/rules.js';
 import type { Outcome } from '../../../model/algorithm/types.js';
+import type { VoterCount } from '../../../model/cluster/majority.js';
 import { decimal } from '../../numbers.js';
 import { extraTimeoutInEnglish } from '../findings.js';
 import { changedSentences, ruleSentences } from './algorithm-rules.js';
@@ -16,6 +17,14 @@ const count = (n: number, one: string, many = `${one}s`): string => `${n} ${n ==
 const terms = ({ term, currentTerm }: RuleValues['appendTerm']): string =>
   `term ${term} ${sign(term, currentTerm)} currentTerm ${currentTerm}`;
 const votedFor = (id: number | null): string => `votedFor = ${id === null ? 'none' : `S${id}`}`;
+/** “2 of 3 old voters (S1 S2) and 0 of 3 new voters”. */
+const tally = (counts: VoterCount[], counted: number[]): string =>
+  counts
+    .map(({ of, have, voters }) => {
+      const list = have > 0 ? ` (${serverList(voters.filter((id) => counted.includes(id)))})` : '';
+      return `${have} of ${count(voters.length, of === 'all' ? 'voter' : `${of} voter`)}${list}`;
+    })
+    .join(' and ');
 
 const values: ValueWords = {
   persistTerm: ({ currentTerm }) => `currentTerm = ${currentTerm}`,
@@ -49,8 +58,8 @@ const values: ValueWords = {
   electionTimeout: () => '',
   randomTimeout: ({ ms }) => `${ms} ms`,
   startElection: ({ term }) => `currentTerm = ${term}`,
-  countVote: ({ voter, granted, preVote }) =>
-    `S${voter} ${granted ? 'grants' : 'refuses'} its ${preVote ? 'pre-vote' : 'vote'}`,
+  countVote: ({ voter, granted, preVote, supporters, counts }) =>
+    `S${voter} ${granted ? 'grants' : 'refuses'} its ${preVote ? 'pre-vote' : 'vote'}; granted so far by ${tally(counts, supporters)}`,
   winElection: ({ term }) => `term ${term}`,
   yieldToLeader: ({ leader, term }) => `S${leader} leads term ${term}`,
   heartbeat: ({ followers }) => (followers.length > 0 ? `to ${serverList(followers)}` : ''),
@@ -58,8 +67,7 @@ const values: ValueWords = {
   sendEntries: ({ followers }) => `to ${serverList(followers)}`,
   recordMatch: ({ follower, matchIndex }) => `matchIndex[S${follower}] = ${matchIndex}`,
   backUp: ({ follower, from, nextIndex }) => `nextIndex[S${follower}] ${from} → ${nextIndex}`,
-  commitMajority: ({ index, holders, counts }) =>
-    `entry ${index} is known to be on ${counts.map(({ of, have, voters }) => `${have} of ${count(voters.length, of === 'all' ? 'voter' : `${of} voter`)}`).join(' and ')}${holders.length > 0 ? `: ${serverList(holders)}` : ''}`,
+  commitMajority: ({ index, holders, counts }) => `entry ${index} is known to be on ${tally(counts, holders)}`,
   commitOwnTerm: ({ index, entryTerm, currentTerm }) =>
     `entry ${index} has term ${entryTerm} ${sign(entryTerm, currentTerm)} currentTerm ${currentTerm}`,
   advanceCommit: ({ from, to }) => `commitIndex ${from} → ${to}`,

@@ -2,6 +2,7 @@
 
 import { serverList, sign } from '../../../engine/wording/notation.js';
 import type { RuleValues } from '../../../model/algorithm/rules.js';
+import type { VoterCount } from '../../../model/cluster/majority.js';
 import type { AlgorithmWords, ValueWords } from '../../en/panels/algorithm.js';
 import { extraTimeoutInChinese } from '../findings.js';
 import { changedSentences, ruleSentences } from './algorithm-rules.js';
@@ -9,6 +10,13 @@ import { changedSentences, ruleSentences } from './algorithm-rules.js';
 const terms = ({ term, currentTerm }: RuleValues['appendTerm']): string =>
   `任期 ${term} ${sign(term, currentTerm)} currentTerm ${currentTerm}`;
 const votedFor = (id: number | null): string => (id === null ? 'votedFor 为空' : `votedFor = S${id}`);
+const tally = (counts: VoterCount[], counted: number[]): string =>
+  counts
+    .map(({ of, have, voters }) => {
+      const list = have > 0 ? `（${serverList(voters.filter((id) => counted.includes(id)))}）` : '';
+      return `${{ all: '', old: '旧配置的 ', new: '新配置的 ' }[of]}${voters.length} 个投票成员中有 ${have} 个${list}`;
+    })
+    .join('、');
 
 const values: ValueWords = {
   persistTerm: ({ currentTerm }) => `currentTerm = ${currentTerm}`,
@@ -42,7 +50,8 @@ const values: ValueWords = {
   electionTimeout: () => '',
   randomTimeout: ({ ms }) => `${ms} ms`,
   startElection: ({ term }) => `currentTerm = ${term}`,
-  countVote: ({ voter, granted, preVote }) => `S${voter} ${granted ? '同意' : '拒绝'}${preVote ? '预投票' : '投票'}`,
+  countVote: ({ voter, granted, preVote, supporters, counts }) =>
+    `S${voter} ${granted ? '同意' : '拒绝'}${preVote ? '预投票' : '投票'}；${tally(counts, supporters)}已同意`,
   winElection: ({ term }) => `任期 ${term}`,
   yieldToLeader: ({ leader, term }) => `S${leader} 是任期 ${term} 的 Leader`,
   heartbeat: ({ followers }) => (followers.length > 0 ? `发给 ${serverList(followers)}` : ''),
@@ -50,8 +59,7 @@ const values: ValueWords = {
   sendEntries: ({ followers }) => `发给 ${serverList(followers)}`,
   recordMatch: ({ follower, matchIndex }) => `matchIndex[S${follower}] = ${matchIndex}`,
   backUp: ({ follower, from, nextIndex }) => `nextIndex[S${follower}] ${from} → ${nextIndex}`,
-  commitMajority: ({ index, holders, counts }) =>
-    `${counts.map(({ of, have, voters }) => `${{ all: '', old: '旧配置的 ', new: '新配置的 ' }[of]}${voters.length} 个投票成员中有 ${have} 个`).join('、')}已确认保存了条目 ${index}${holders.length > 0 ? `：${serverList(holders)}` : ''}`,
+  commitMajority: ({ index, holders, counts }) => `${tally(counts, holders)}已确认保存了条目 ${index}`,
   commitOwnTerm: ({ index, entryTerm, currentTerm }) =>
     `条目 ${index} 的任期 ${entryTerm} ${sign(entryTerm, currentTerm)} currentTerm ${currentTerm}`,
   advanceCommit: ({ from, to }) => `commitIndex ${from} → ${to}`,

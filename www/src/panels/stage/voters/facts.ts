@@ -6,7 +6,7 @@ import { hasBit, isJoint, isVoter } from '../../../model/cluster/configurations.
 import { countVoters, hasMajorityRule } from '../../../model/cluster/majority.js';
 import type { ClusterMembership } from '../../../model/cluster/membership.js';
 import type { FrameServer } from '../../../model/index.js';
-import { canFollow } from '../../../model/reach/links.js';
+import { canFollow, isUncut, type LinkTest } from '../../../model/reach/links.js';
 import { totalLossAt } from '../../../model/reach/total-loss.js';
 import { countsVoters, type VoterGroup } from './room.js';
 
@@ -43,7 +43,8 @@ export function voterFacts(run: Run, membership: ClusterMembership, groups: read
   const frame = run.frame();
   const needsMajority = frame.header.rulesOff === 0 || hasMajorityRule(run);
   const losesAll = totalLossAt(run, frame.header.step);
-  const follows: Follows = (leader, voter) => canFollow(frame, losesAll, leader, voter);
+  const carries: LinkTest = (from, to) => isUncut(frame, from, to) && !losesAll(from, to);
+  const follows: Follows = (leader, voter) => canFollow(frame, carries, leader, voter);
   const rows = groups.map((group) => chooseRows(follows, group, needsMajority));
   return { heading: findHeading(membership, groups, rows), groups: rows, needsMajority };
 }
