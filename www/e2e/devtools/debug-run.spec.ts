@@ -149,22 +149,6 @@ test("in a caller's frame, $name.value is that function's value", { tags: 'chrom
   await cdp.send('Debugger.disable');
 });
 
-test('a condition with an unknown method warns once, and Scope never does', { tags: 'chromium' }, async () => {
-  const { page, cdp, pauseAfter, scope, breakAt } = await openWithDebugger('#scenario=figure-8');
-  const warnings: string[] = [];
-  page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()));
-  await page.evaluate(async () => {
-    raft.step(60);
-    await raft.debugRun();
-  });
-  await breakAt('fn handle_append_entries(', 'self.configuration().is_joint()');
-  await breakAt(TRUNCATION);
-  const paused = await pauseAfter(() => page.evaluate(() => void setTimeout(raft.step, 0, 75)));
-  await expect(scope(paused)).resolves.toHaveProperty('$self.id', 2);
-  expect(warnings).toEqual([expect.stringMatching(/has no `configuration`.*current_term/)]);
-  await cdp.send('Debugger.disable');
-});
-
 test('without a breakpoint, no painted frame says that the run is paused', async () => {
   const { page } = await open('#scenario=figure-8');
   const banners = await page.evaluate(async () => {
@@ -190,7 +174,7 @@ test('at the pause for an earlier event, the whole page shows its step', { tags:
   const paused = await pauseAfter(() => row.getByRole('button', { name: /Debug/ }).click());
   const textOf = (part: string) => evaluate(paused, `raft.shadowRoot.querySelector('${part}').innerText`);
   await expect(textOf('.dock')).resolves.toContain('step 114');
-  await expect(textOf('.sentence')).resolves.toMatch(/^Step out.*Step 114/s);
+  await expect(textOf('.sentence')).resolves.toMatch(/^From JavaScript, Step out.*Step 114/s);
   await cdp.send('Debugger.disable');
 });
 

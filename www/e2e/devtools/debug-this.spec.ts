@@ -104,7 +104,7 @@ test('after a breakpoint of the user, the advice still leads to the line', { tag
   const first = await pauseAfter(() => button(page).click());
   expect(rangeOf(first, ranges)).toEqual(own);
   await expect(evaluate(first, `raft.shadowRoot.querySelector('.sentence').innerText`)).resolves.toMatch(
-    /^Step out \(Cmd\+Shift\+;\).*breakpoint of yours first, resume/m,
+    /^From JavaScript, Step out \(Cmd\+Shift\+;\).*breakpoint of yours, resume/m,
   );
   const second = await pauseAfter(resume);
   expect(rangeOf(second, ranges)).toBeUndefined();

@@ -286,6 +286,29 @@ test('"Debug this" and Step out stop at the deciding line, and the page shows th
   expect(problems).toEqual([]);
 });
 
+test.for(['raft.run(500)', 'raft.play()'])(
+  'at the pause of breakOn in %s, the page shows that step',
+  {
+    tags: 'chromium',
+  },
+  async (call) => {
+    const { page, problems, cdp } = await open();
+    const { pauseAfter, evaluate } = await attachDebugger(cdp);
+    // Chromium does not paint a page that is paused inside an animation frame.
+    await page.evaluate(`const request = requestAnimationFrame;
+    void (globalThis.requestAnimationFrame = (work) => request(function onFrame(ms) { work(ms); }))`);
+    const script = `raft.seek(0); raft.cluster.fork(); raft.breakOn({ kind: 'becomeLeader' }); ${call}`;
+    const paused = await pauseAfter(() => page.evaluate(`void setTimeout(() => { ${script} })`));
+    const step = await evaluate(paused, 'after.step');
+    const shown = await evaluate(paused, `raft.shadowRoot.querySelector('.main').innerText`);
+    expect(shown).toContain(`step ${step}`);
+    expect(shown).not.toContain('Nothing has happened yet');
+    expect(paused.callFrames.map(({ functionName }) => functionName)).not.toContain('onFrame');
+    await cdp.send('Debugger.disable');
+    expect(problems).toEqual([]);
+  },
+);
+
 test('breakOn and a leaderchange listener stop at the step of the election', { tags: 'chromium' }, async () => {
   const { page, problems, cdp } = await open();
   const { pauseAfter, evaluate } = await attachDebugger(cdp);

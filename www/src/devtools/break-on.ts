@@ -16,14 +16,14 @@ export interface BreakOn extends Omit<BreakWhen, 'while'> {
 const KEYS = ['kind', 'server', 'term', 'index', 'message', 'invariant', 'when', 'skip'];
 const IN_RUST = 'To stop at a line of Rust, call `await raft.debugRun()` and set a breakpoint in the Sources tab';
 
-/** Adds a breakpoint that also pauses the debugger, and returns its id. */
-export function breakOn(breakpoints: Breakpoints, options: BreakOn): number {
+/** Adds a breakpoint that calls `drawPage` and then pauses the debugger. Returns its id. */
+export function breakOn(breakpoints: Breakpoints, options: BreakOn, drawPage: () => void): number {
   if (typeof options !== 'object' || options === null) refuse('breakpoint', { type: 'object' }, options);
   // `while` is the panel's name for a condition, and works here too.
   const unknown = Object.keys(options).find((key) => !KEYS.includes(key) && key !== 'while');
   try {
     if (unknown) refuse(`when.${unknown}`, { type: 'leftOut', known: KEYS }, Reflect.get(options, unknown), unknown);
-    return add(breakpoints, options);
+    return add(breakpoints, options, drawPage);
   } catch (error) {
     if (!(error instanceof RaftError)) throw error;
     // The panel calls all options `when`, which here is only one of them.
@@ -32,7 +32,8 @@ export function breakOn(breakpoints: Breakpoints, options: BreakOn): number {
   }
 }
 
-function add(breakpoints: Breakpoints, { when, ...rest }: BreakOn): number {
+function add(breakpoints: Breakpoints, { when, ...rest }: BreakOn, drawPage: () => void): number {
+  const onHit = pauseAtHit.bind(null, drawPage);
   if (typeof when === 'function') return breakpoints.add(rest, 0, { test: guarded(when), onHit });
   return breakpoints.add(when === undefined ? rest : { ...rest, while: when }, 0, { onHit });
 }
@@ -49,10 +50,11 @@ function guarded(predicate: Predicate): (event: EventView, cluster: Cluster) => 
   };
 }
 
-function onHit(view: EventView | null, cluster: Cluster): void {
+function pauseAtHit(drawPage: () => void, view: EventView | null, cluster: Cluster): void {
   const after = new ClusterState(cluster);
   const before = atStep(cluster, after.step - 1, () => new ClusterState(cluster));
   const causes = view ? cluster.explain(view.id).slice(0, -1) : [];
+  drawPage();
   pause(
     view && new RaftEvent(view),
     causes.map((cause) => new RaftEvent(cause)),

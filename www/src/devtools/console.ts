@@ -21,6 +21,7 @@ import { CallSummary } from './call-summary.js';
 import { setDebugRun, warnIfLong } from './debug-engine/debug-run.js';
 import { decisionOfStep } from './debug-engine/deciding-event.js';
 import type { NodeInput } from './debug-engine/handler-calls.js';
+import { beforePause } from './debug-engine/paused-page.js';
 import { isPaused, steppedInput, steppedNode, warnIfPaused } from './debug-engine/paused-step.js';
 import { type NodeVariables, type StepIntoOptions, type SteppedInto, stepInto } from './debug-engine/step-into.js';
 import { Driver, storeOf } from './driver.js';
@@ -56,6 +57,8 @@ export interface RaftConsole {
   pause(): void;
   /** Pauses and goes to a recorded step of the current branch, or to the last one if `step` is beyond it. */
   seek(step: number): void;
+  /** Pauses and goes back `n` steps, 1 by default, at most to the start. */
+  stepBack(n?: number): void;
   /** Advances simulated time by `ms`, 1 by default. */
   tick(ms?: number): RaftEvent[];
   /** Advances one server's clock by `n` ticks, and fires its due timers. */
@@ -169,6 +172,10 @@ export function createConsole(target: DebugTarget): RaftConsole {
   const summary = new CallSummary();
   const advice = new Advice(target);
   target.advice = advice;
+  const drawPage = () => {
+    const store = storeOf(target);
+    if (store) beforePause(store);
+  };
 
   let tracks: Tracks | null = null;
   const setTracks = (on: boolean) => {
@@ -224,6 +231,10 @@ export function createConsole(target: DebugTarget): RaftConsole {
       withExample('seek', () => target.seek(is.integer(0)(step, 'step')));
       advice.afterSeek(step);
       manualDelivery.check();
+    },
+    stepBack(n = 1) {
+      const back = withExample('stepBack', () => is.integer(0)(n, 'n'));
+      api.seek(Math.max(0, cluster().frame().header.step - back));
     },
     tick(ms = 1, ...ignored: unknown[]) {
       advice.ignoredArgument('tick', ms, ignored);
@@ -339,6 +350,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
         return breakOn(
           breakpoints(),
           isCondition ? { ...given, when: withIds<Condition>(given.when as Condition) } : given,
+          drawPage,
         );
       });
       target.refresh();
@@ -361,7 +373,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
       const { at = 'handler' } = is.object({ at: is.oneOf('handler', 'line') })(given, 'options');
       target.pause();
       advice.beforeStepInto(step);
-      return stepInto(cluster(), event, { at });
+      return stepInto(cluster(), event, { at }, drawPage);
     },
     node(server) {
       if (server === undefined) return steppedNode();
@@ -372,8 +384,9 @@ export function createConsole(target: DebugTarget): RaftConsole {
     input: steppedInput,
     tracks: (on = true) => setTracks(is.boolean(on, 'on')),
   };
-  // `Object.assign(element, api)` must leave these members of the element alone, because the API calls them.
-  for (const name of ['cluster', 'play', 'pause', 'seek']) Object.defineProperty(api, name, { enumerable: false });
+  // `Object.assign(element, api)` must leave these members of the element alone: it has its own, and the API calls them.
+  for (const name of ['cluster', 'play', 'pause', 'seek', 'stepBack'])
+    Object.defineProperty(api, name, { enumerable: false });
   return api;
 }
 

@@ -167,6 +167,19 @@ test('the tracks have the lane of a client whose request starts a branch', async
   expect(spans).toContainEqual([`S${leader}`, 'Crashed']);
 });
 
+test('stepBack goes back, at most to the start, and help lists it', async () => {
+  const { cluster, raft } = await start();
+  raft.step(5);
+  const steps = [undefined, 2, 9].map((n) => {
+    raft.stepBack(n);
+    return cluster.frame().header.step;
+  });
+  expect(steps).toEqual([4, 2, 0]);
+  expect(() => raft.stepBack(-1)).toThrow('Example: raft.stepBack()');
+  raft.help();
+  expect(info.mock.lastCall?.[0]).toContain('raft.stepBack()');
+});
+
 test('help has an example of every member', async () => {
   const { raft } = await start();
   raft.help();

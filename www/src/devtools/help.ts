@@ -19,6 +19,7 @@ const GROUPS = {
     play: ['raft.play()', 'Play from the current step.'],
     pause: ['raft.pause()', 'Stop playing. At a pause in Rust, end the call in progress after this step.'],
     step: ['raft.step(10)', 'Execute steps, 1 by default, and return their events.'],
+    stepBack: ['raft.stepBack()', 'Go back one step, or as many as you pass.'],
     run: ['raft.run(500)', 'Run for so many simulated ms, or to a breakpoint.'],
     tick: ['raft.tick(100)', 'Advance all clocks by so many ms, 1 by default.'],
     seek: ['raft.seek(0)', 'Go to a recorded step. Going back before raft.manual(true) ends manual delivery.'],

@@ -95,6 +95,11 @@ export class Breakpoints {
     return this.#repeat !== null;
   }
 
+  /** Whether a step may pause the debugger: in Rust, or at a breakpoint that was set from the console. */
+  get pausesDebugger(): boolean {
+    return this.stopsInRust || this.#all.some(({ enabled, hooks }) => enabled && hooks);
+  }
+
   /**
    * Calls `repeat` after each step and each action, also in later runs, but never for a seek. Moves go through
    * `runMove`. `null` ends both.

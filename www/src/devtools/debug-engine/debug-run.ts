@@ -4,6 +4,7 @@ import type { Breakpoints, RepeatStep } from '../../state/breakpoints.js';
 import { errorText } from '../../state/failure.js';
 import type { Store } from '../../state/store.js';
 import { isFirefox } from '../probe.js';
+import { beginStep, endStep } from '../reader/condition-hint.js';
 import { afterPause, beforePause } from './paused-page.js';
 import { isPaused, warnIfPaused } from './paused-step.js';
 import { repeatStepsAndMoves } from './repeat-moves.js';
@@ -11,6 +12,7 @@ import { Shadow } from './shadow.js';
 
 const HINT =
   'Open a file such as replication.rs (Ctrl+P or Cmd+P), and click a line number.\n' +
+  "A breakpoint’s condition is JavaScript, not Rust: self.role() == 'Follower'.\n" +
   'These do not stop: seeks, such as the timeline, Undo and Redo; calls from a paused debugger or an event listener; and ' +
   'raft.cluster.step, advance, advanceTo, runUntil and runScript. Use Play, raft.step or raft.tick instead.';
 
@@ -117,6 +119,7 @@ function repeatIn(shadow: Shadow, breakpoints: Breakpoints, store?: Store | null
         // Nothing tells beforehand whether a breakpoint will be hit.
         if (store) beforePause(store, { banner: { text: pausedIn(cluster.frame().header.step) } });
         expected = position();
+        beginStep();
       });
       const { step, pauseRequests } = position();
       return step !== expected.step || pauseRequests !== expected.pauseRequests;
@@ -126,6 +129,7 @@ function repeatIn(shadow: Shadow, breakpoints: Breakpoints, store?: Store | null
       console.error('The debug engine failed, so the run no longer stops at breakpoints in Rust.', error);
       return false;
     } finally {
+      endStep(() => store?.player?.playing ?? false);
       expected = null;
       showState(breakpoints, store);
     }

@@ -1,10 +1,10 @@
-// What the page does before and after a pause, for "Debug this" and for breakpoints.
+// What the page does before and after a pause, for "Debug this", `stepInto`, `breakOn` and breakpoints in Rust.
 
 import type { Store } from '../../state/store.js';
 import type { UiState } from '../../state/ui-state.js';
 
 /** A paused page runs no script, so every panel is drawn now. `message` is the notice or the banner about the pause. */
-export function beforePause(store: Store, message: Partial<UiState>): void {
+export function beforePause(store: Store, message: Partial<UiState> = {}): void {
   store.say('');
   store.set(message);
   store.changed();

@@ -2,6 +2,7 @@
 
 import { RaftError } from '../../engine.js';
 import { withAsyncStack } from '../async-stack.js';
+import { noteRead } from '../reader/condition-hint.js';
 import type { Frames } from '../reader/frames.js';
 import { withRustGlobals } from '../reader/globals.js';
 import type { NodeInput } from './handler-calls.js';
@@ -51,6 +52,7 @@ export function steppedInput(): NodeInput | undefined {
       'open the developer tools, then press "Debug this" beside an event or call raft.stepInto(event) or raft.debugRun()';
     throw new RaftError('notReady', `there is an input only while a step is paused: ${remedy}`);
   }
+  noteRead('raft.input');
   const inputs = current.calls.slice(0, current.engine.calls.value).map(({ input }) => input);
   const last = inputs.at(-1);
   // The simulator advances a node's clock between an input and the work that follows from it.
@@ -60,6 +62,7 @@ export function steppedInput(): NodeInput | undefined {
 /** The node of a server, by default the one of the event. `undefined` outside a debugged step, and for a server that is down. */
 export function steppedNode(server?: number): NodeVariables | undefined {
   if (!current) return undefined;
+  noteRead('raft.node');
   const { engine, memory, frames } = current;
   // The paused step may be in the allocator, or have a frame above the stack pointer. This call must leave no trace.
   const saved = new Uint8Array(memory.buffer).slice();

@@ -60,8 +60,15 @@ export interface PreparedPause {
   run(): SteppedInto;
 }
 
-export async function stepInto(cluster: Cluster, ref: EventRef, options: PauseOptions = {}): Promise<SteppedInto> {
-  return (await preparePause(cluster, ref, options)).run();
+export async function stepInto(
+  cluster: Cluster,
+  ref: EventRef,
+  options: PauseOptions = {},
+  drawPage?: () => void,
+): Promise<SteppedInto> {
+  const prepared = await preparePause(cluster, ref, options);
+  drawPage?.();
+  return prepared.run();
 }
 
 /** Reads the cluster only before it first waits, so the run may move on meanwhile. */

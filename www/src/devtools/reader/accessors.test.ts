@@ -4,6 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster, type EventView } from '../../engine.js';
 import { steppedInput, steppedNode, withDebugger } from '../debug-engine/paused-step.js';
 import { prepareStep, replayStep } from '../debug-engine/prepare-step.js';
+import { beginStep, endStep } from './condition-hint.js';
 
 /** Evaluates an expression before each line of a function, in the cluster's last step. */
 async function evaluateIn(cluster: Cluster, method: string, expression: string) {
@@ -146,21 +147,26 @@ test('changeRules is the input after a switch, and not after a resume', async ()
   expect(new Set(await evaluateIn(cluster, 'maybe_commit', 'raft.input().type'))).toEqual(new Set(['changeRules']));
 });
 
-test('an unknown name is undefined and warns once, and looking at a value does not warn', async () => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+test('an unknown name is undefined and is named in the hint, and looking at a value reads none', async () => {
+  const info = vi.spyOn(console, 'info').mockImplementation(() => {});
+  vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => void vi.restoreAllMocks());
   using cluster = await withEntries(6);
   cluster.timeout(3);
-  const first = async (expression: string) => (await evaluateIn(cluster, 'campaign', expression))[0];
+  async function first(expression: string) {
+    beginStep();
+    const [result] = await evaluateIn(cluster, 'campaign', expression);
+    endStep(() => false);
+    return result;
+  }
   const looking =
     "[self.then, self[Symbol.iterator], 'nope' in self, JSON.stringify(self.log)[0], self.log.entries[99]]";
   expect(await first(looking)).toEqual([undefined, undefined, false, '{', undefined]);
-  expect(warn.mock.calls).toEqual([]);
-
-  expect(await first('Array.from({ length: 10_000 }, () => self.curent_term).some(Boolean)')).toBe(false);
+  expect(await first('self.curent_term')).toBeUndefined();
   for (const call of ['self.first_retained_index()', 'self.log.entries.iter()', 'self.role().is_follower()'])
     expect(await first(call)).toMatch(/^TypeError/);
-  expect(warn.mock.calls.map(([, text]) => text)).toEqual([
+  expect(info.mock.calls.map(([, text]) => text.split('\n')[1])).toEqual([
+    expect.stringMatching(/^A field takes no/),
     expect.stringMatching(/^Node has no `curent_term`.* current_term, .*role\(\)/),
     expect.stringMatching(/^Node has no `first_retained_index`/),
     expect.stringMatching(/^A list has no `iter`.*: len\(\), is_empty\(\)\.$/),

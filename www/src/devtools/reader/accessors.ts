@@ -9,7 +9,7 @@ import {
   typeNameOf,
   type Value,
 } from '../debug-engine/rust-value.js';
-import { warningPrototype } from './unknown-names.js';
+import { notingPrototype } from './condition-hint.js';
 
 /** The prototype of a list. It is an array itself, so the constructor of a list is still `Array`. */
 export const LIST: Value[] = withMethods([], {
@@ -35,7 +35,7 @@ class Role extends String {
 }
 
 for (const prototype of [STRUCT, LIST, Role.prototype])
-  Object.setPrototypeOf(prototype, warningPrototype(Object.getPrototypeOf(prototype)));
+  Object.setPrototypeOf(prototype, notingPrototype(Object.getPrototypeOf(prototype)));
 
 const lastIndex = (log: Log): number => log.last_included_index + entriesOf(log).length;
 

@@ -1,8 +1,8 @@
 // Hover, watches and the conditions of breakpoints evaluate JavaScript, which finds a Rust name only if it is a global.
 
 import { OPTION } from '../debug-engine/rust-value.js';
+import { noteRead } from './condition-hint.js';
 import type { Frames } from './frames.js';
-import { unknownNames } from './unknown-names.js';
 
 /** Runs `work` while each name of a variable, `Some` and `None` are globals. A global that cannot be redefined keeps its meaning. */
 export function withRustGlobals<T>(frames: Frames, work: () => T): T {
@@ -11,13 +11,14 @@ export function withRustGlobals<T>(frames: Frames, work: () => T): T {
   try {
     for (const [name, original] of originals) {
       const outside = () => (original?.get ? original.get.call(globalThis) : original?.value);
-      const get = () => (Object.hasOwn(OPTION, name) ? Reflect.get(OPTION, name) : lookUp(frames, name, outside));
+      const get = () => {
+        noteRead(name);
+        return Object.hasOwn(OPTION, name) ? Reflect.get(OPTION, name) : lookUp(frames, name, outside);
+      };
       Reflect.defineProperty(globalThis, name, { configurable: true, get });
     }
-    unknownNames.areReported = true;
     return work();
   } finally {
-    unknownNames.areReported = false;
     for (const [name, original] of originals) {
       if (original) Reflect.defineProperty(globalThis, name, original);
       else Reflect.deleteProperty(globalThis, name);

@@ -13,13 +13,13 @@ const STEPPING: readonly Command['name'][] = [
 ];
 
 /**
- * With breakpoints in Rust, a control's command that executes steps gets a task of its own. Chromium may handle a click inside an
- * animation frame, and does not paint a page that is paused there.
+ * If a step may pause the debugger, a control's command that executes steps gets a task of its own. Chromium may handle a click
+ * inside an animation frame, and does not paint a page that is paused there.
  */
 export function deferDebuggedCommands(store: Store, shell: Shell, container: HTMLElement): void {
   const defer = (event: Event): void => {
     const command = (event as CustomEvent<Command>).detail;
-    if (!store.workbench.breakpoints.stopsInRust || !STEPPING.includes(command.name)) return;
+    if (!store.workbench.breakpoints.pausesDebugger || !STEPPING.includes(command.name)) return;
     event.stopImmediatePropagation();
     const { run } = store;
     setTimeout(() => store.run === run && shell.dispatch(command));

@@ -34,7 +34,7 @@ export const panelWords = {
   debugLoading: 'Loading the debug engine…',
   debugNoEvent: 'This step has no event to debug.',
   debugAtLine: (step: number) =>
-    `Step out (${stepOutKey()}) to reach the line that decided step ${step}. If it stops at a breakpoint of yours first, resume (F8).`,
+    `From JavaScript, Step out (${stepOutKey()}) leads to the Rust line that decided step ${step}. At a breakpoint of yours, resume (F8).`,
   debugPaused: (step: number) =>
     `Debugging step ${step}. The page shows the state after it. In the developer tools, Step into (${stepIntoKey()}) enters a call, and F8 resumes.`,
   debugDone: (step: number) => `Step ${step} was repeated in the debug engine.`,

@@ -35,7 +35,7 @@ export const panelWords: PanelWords = {
   debugLoading: '正在加载调试版引擎…',
   debugNoEvent: '这一步没有可调试的事件。',
   debugAtLine: (step) =>
-    `点“跳出”（${stepOutKey()}）即到第 ${step} 步做出决定的那行代码。若先命中你设的断点，按 F8 继续。`,
+    `停在 JavaScript 时，“跳出”（${stepOutKey()}）可到第 ${step} 步做决定的 Rust 代码。停在你的断点时，按 F8 继续。`,
   debugPaused: (step) =>
     `正在调试第 ${step} 步，页面显示的是这一步执行完之后的状态。在开发者工具中点“单步进入”（${stepIntoKey()}）进入函数，按 F8 继续运行。`,
   debugDone: (step) => `已在调试版引擎中重放第 ${step} 步。`,

@@ -40,7 +40,7 @@ export class OpenRun {
       onChange: (change) => (change === 'state' ? this.#onPlayerState() : this.#onSteps()),
       onError: (error) => store.fail(error),
       shouldStop: (how) => this.#shouldStop(how),
-      isDebugged: () => workbench?.breakpoints.stopsInRust ?? false,
+      isDebugged: () => workbench?.breakpoints.pausesDebugger ?? false,
     });
     this.monitor = new RunMonitor(run, () => store.t, store.host, breaks);
     this.summary = new RunSummary(run, () => store.loader.newQuorumFinder());
