@@ -137,7 +137,7 @@ test('while the first step of a lesson plays, its question stays; then only its 
     const shown = [document.querySelector('.question'), first.querySelector('p')].map((one) => one?.checkVisibility());
     return [...shown, getComputedStyle(first, '::after').content];
   });
-  expect(whilePlaying).toEqual([true, false, '"Watch the cluster…"']);
+  expect(whilePlaying).toEqual([true, false, '"Playing…"']);
   const text = plainText(readLesson('figure-8').runs.main?.steps[0]?.en ?? '');
   await expect.poll(() => page.locator('.announcer').textContent(), { timeout: 60_000 }).toContain(text);
   // The figure's own controls count as a use. A selection is announced, together with anything that came before it.

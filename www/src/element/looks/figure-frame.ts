@@ -39,8 +39,7 @@ export function figureFrame(
   // In a figure without controls, a click toggles playback, so that the user can still stop the animation.
   const toggle = () => figure.controls || dispatch({ name: 'togglePlay', detail: undefined });
   return html`
-    <div class="playground figure ${figure.compare ? 'compared' : ''} ${figure.isLesson ? 'lesson' : ''} ${figure.hasTabs ? 'tabbed' : ''} ${status} ${canRetry ? 'can-retry' : ''}" data-layout="figure" data-lacks=${lacks} part="playground" lang=${t.tag}
-      role=${hasRun ? 'figure' : nothing} aria-label=${props.run ? t.words(props.run.experiment.title) : nothing}>
+    <div class="playground figure ${figure.compare ? 'compared' : ''} ${figure.isLesson ? 'lesson' : ''} ${figure.hasTabs ? 'tabbed' : ''} ${status} ${canRetry ? 'can-retry' : ''}" data-layout="figure" data-lacks=${lacks} part="playground" lang=${t.tag} role=${hasRun ? 'figure' : nothing} aria-label=${props.run ? t.words(props.run.experiment.title) : nothing}>
       <div class="main">
         ${title && html`<p class="figure-title" part="title" dir="auto">${title}</p>`}
         <div class="captions-slot" data-slot="caption" ?hidden=${!viewsIn(figure.show).includes('caption')}></div>

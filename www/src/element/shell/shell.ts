@@ -59,10 +59,9 @@ export class Shell extends PanelViews {
     if (event.key === 'Escape' && state.sharing && !state.help) this.dispatch({ name: 'sharing', detail: false });
     else if (press && run && !this.container.querySelector('dialog:popover-open')) {
       const commands = this.look.keys(press, { ...state, frame: run.frame() });
-      if (!commands) return;
-      event.preventDefault();
-      this.store.set({ isUsed: true });
-      for (const command of commands) this.dispatch(command);
+      if (commands) event.preventDefault();
+      if (commands) this.store.set({ isUsed: true });
+      for (const command of commands ?? []) this.dispatch(command);
     }
   }
 

@@ -31,6 +31,7 @@ export interface LinksState {
   selection: Selection | null;
   highlight: Highlight;
   interactive: boolean;
+  /** True in a figure in a post. */
   inPost?: boolean;
 }
 
