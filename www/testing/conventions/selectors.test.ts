@@ -18,6 +18,8 @@ const ALLOWED: Record<string, string[]> = {
   'lesson-tabs.css': ['.run-status'],
   'moves.css': ['.captions-slot'],
   'sandbox.css': ['.violations'],
+  // `.run-title`, which holds only the heading and its menu.
+  'scenario.css': ['&:focus-within'],
   'untaught.css': ['.log-key'],
   // Only in print.
   'sequence.css': ['.shell'],
