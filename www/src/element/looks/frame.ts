@@ -47,6 +47,7 @@ export function frame(props: Props): TemplateResult {
   const hasWideSheet = hasSheet && !state.picked && state.sheet === 'logs';
   // The site's Sandbox shows the banner and advice on debugging in its sentence panel.
   const hasInlineAdvice = props.isSiteSandbox;
+  const hasBanner = Boolean(props.warning || (!hasInlineAdvice && state.banner));
   const adviceClass = state.isSentenceInView ? 'announced-only' : 'over-title';
   const status = state.fatal ? 'broken' : hasRun ? '' : 'waiting';
   return html`
@@ -69,7 +70,7 @@ export function frame(props: Props): TemplateResult {
             ${backNotice(props)}
           </div>
         </div>
-        <div class="notices ${hasInlineAdvice && state.notice.isDebugAdvice ? adviceClass : ''}"><p class="notice ${state.notice.problem ? 'problem' : ''}" role="status">${state.notice.text}</p></div>
+        <div class="notices ${hasInlineAdvice && state.notice.isDebugAdvice ? adviceClass : ''} ${hasBanner ? 'above-banner' : ''}"><p class="notice ${state.notice.problem ? 'problem' : ''}" role="status">${state.notice.text}</p></div>
         <div class="dock">
           ${props.warning ? html`<div class="mode-banner" role="alert">${props.warning.text}${dismissButton(props.warning.dismiss, t)}</div>` : nothing}
           ${hasInlineAdvice ? nothing : banner(state, t)}

@@ -14,9 +14,12 @@ export const collapsible =
     const kind = store.state.focus?.kind;
     const isAutomatic = isSelected && (kind === 'server' || kind === 'message') && showsSiteSandbox(store);
     root.classList.toggle('collapsible', isAutomatic);
+    if (!isAutomatic) root.classList.remove('is-open');
     return isAutomatic ? html`<details @toggle=${reveal}><summary>${title}</summary>${card}</details>` : card;
   };
 
 function reveal({ target }: Event): void {
-  if (target instanceof HTMLDetailsElement && target.open) target.scrollIntoView({ block: 'nearest' });
+  if (!(target instanceof HTMLDetailsElement)) return;
+  target.closest('.drawing-slot')?.classList.toggle('is-open', target.open);
+  if (target.open) target.scrollIntoView({ block: 'nearest' });
 }

@@ -38,6 +38,7 @@ export const mount: RunMount = ({ store, isCompact, root, t, id, invalidate }) =
     update(run) {
       const { selection } = store.state;
       if (selection !== selectedAtListing) root.classList.remove('messages-first');
+      root.classList.toggle('inspects-server', selection?.kind === 'server');
       const frame = run.frame();
       inspector.update({
         run,
