@@ -13,6 +13,7 @@
 //!
 //! The arguments can be read only once the prologue has stored them. So a `nop` follows the first refresh, and has column 0 of
 //! the `fn` line, where a debugger puts a breakpoint on that line. The prologue has a later column, and step into stops there.
+//! A closure of one line has no refresh, so all of it has a later column, and a breakpoint on that line does not stop in it.
 //!
 //! Wherever control can enter a line, the code is `if stopping { pause(); nop }`. JavaScript sets that exported global in the
 //! refresh for the line, and clears it in `pause`. Stepping out of `pause` then stops at the `nop`, before the line has run.
@@ -83,9 +84,10 @@ pub(crate) fn insert(module: &Parsed<'_>, lines: &Lines, sources: &Sources) -> R
         let starts = writer.write_body()?;
         writer.code.encode(&mut out.code);
         let body_start = out.code.len() - writer.code.len();
-        // A closure has no `fn` line.
-        if let (Some(end), Some(column)) = (writer.prologue_end, sources[file][*line as usize - 1].find("fn ")) {
-            out.columns.insert((body_start + starts[0].0) as u64, (column + "fn ".len()) as u64);
+        // A closure has no `fn`, and any column after 0 serves.
+        let column = sources[file][*line as usize - 1].find("fn ").map_or(1, |at| at + "fn ".len());
+        out.columns.insert((body_start + starts[0].0) as u64, column as u64);
+        if let Some(end) = writer.prologue_end {
             out.lines.insert((body_start + end) as u64, Some((file.clone(), *line)));
         }
         out.lines.extend(starts.into_iter().map(|(at, old)| ((body_start + at) as u64, lines[&old].clone())));

@@ -66,3 +66,9 @@ test('a pause gives no hint, and a name that was tried there gets one in a condi
   await page.evaluate(`raft.seek(0); ${RUN}`);
   await expect(hints()).resolves.toEqual([expect.stringMatching(/Node has no `adopt_term`.* current_term, /)]);
 });
+
+test('a breakpoint has no place inside a closure on its line, where Scope has no values', { tags }, async () => {
+  const ranges = (await mappedRanges(site.url)).filter(({ text }) => text.includes(VOTE));
+  // The developer tools set a line's breakpoint in each range with column 0.
+  expect(ranges.map(({ column }) => column).sort()).toEqual([0, 1]);
+});
