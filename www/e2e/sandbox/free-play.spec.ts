@@ -132,7 +132,7 @@ test('sides that alternate get islands, and Heal returns the servers to their se
   await expect.poll(seats).toEqual(home);
 });
 
-test('an answer and the room of the voter table leave, and a removed follower says only that', async () => {
+test('an answer leaves, the voter table stays, and a removed follower says only that', async () => {
   await open();
   const home = await seats();
   const ring = () => element.locator('[part~="stage"]').textContent();
@@ -143,9 +143,11 @@ test('an answer and the room of the voter table leave, and a removed follower sa
   });
   await expect.poll(ring).toContain('OK');
   await expect.poll(seats).not.toEqual(home);
+  const beside = await seats();
   await act((cluster) => cluster.advance(2_000));
   await expect.poll(ring).not.toContain('OK');
-  await expect.poll(seats).toEqual(home);
+  await element.locator('.voter-table').waitFor();
+  await expect.poll(seats).toEqual(beside);
   await expect
     .poll(() => element.locator('.server.labels').first().locator('.line-of-label').allTextContents())
     .toEqual(['removed']);

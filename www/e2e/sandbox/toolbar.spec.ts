@@ -55,7 +55,7 @@ test.each([
   const options = width >= 860 ? 2 : 0;
   await expect.poll(() => element.locator('.tool-row button:visible').count()).toBe(6 + options);
   await press('[data-do="moreTools"]');
-  await expect.poll(() => element.locator('.tool-row button:not([data-do="moreTools"]):visible').count()).toBe(14);
+  await expect.poll(() => element.locator('.tool-row button:not([data-do="moreTools"]):visible').count()).toBe(15);
   await expect.poll(() => obscured('.tool-row button', mayScroll)).toEqual([]);
   for (const sheet of ['membership', 'logs', 'request', 'network', 'partition']) {
     if (sheet === 'request') await openRequestForm(element);
