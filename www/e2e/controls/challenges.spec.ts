@@ -41,6 +41,8 @@ async function faultsOfSolving(id: string, options: VisitOptions = LAPTOP): Prom
   const page = await open(id, options);
   const ignored = [LISTS, REPLAYS];
   if (options === PHONE) ignored.push(BELOW_LISTS);
+  // On a phone, a question opens between the cluster and the moves.
+  if (options === PHONE && challenge.solution.some(({ type }) => type === 'answer')) ignored.push('.move-group');
   // The ring makes room for the voter table.
   if (challenge.solution.some(({ type }) => type === 'changeMembership')) ignored.push('.ring');
   const probe = await watchControls(page, { ignore: ignored.join() });
@@ -84,13 +86,18 @@ test.for(['lose-a-write', 'depose-the-leader', 'task-election-restriction'])(
   },
 );
 
-test('a double click makes one move, and a disabled button makes none', async () => {
-  const page = await open('lose-a-write');
-  await doubleClick(moveButton(page, 'Cut S1–S2'));
-  await moveButton(page, 'Cut S1–S2').press('Enter');
-  await moveButton(page, 'Crash S3').click();
-  await expect.poll(() => played(page)).toEqual(['Cut S1–S2', 'Crash S3']);
-});
+test.for([LAPTOP, PHONE])(
+  'at $viewport.width px, a double click makes one move, and a disabled button none',
+  async (options) => {
+    const page = await open('lose-a-write', options);
+    // On a phone, the goals are then in view below the moves. The browser must not scroll to hold them still.
+    await moveButton(page, 'Cut S1–S2').evaluate((button) => button.scrollIntoView({ block: 'center' }));
+    await doubleClick(moveButton(page, 'Cut S1–S2'));
+    await moveButton(page, 'Cut S1–S2').press('Enter');
+    await moveButton(page, 'Crash S3').click();
+    await expect.poll(() => played(page)).toEqual(['Cut S1–S2', 'Crash S3']);
+  },
+);
 
 test('later moves keep their order after Undo, and Start over removes them', async () => {
   const page = await open('lose-a-write');
