@@ -146,7 +146,7 @@ test('on a phone, baked buttons wrap, seven servers fit the screen, and none jum
   await page.route('**/*.js', (route) => route.abort());
   await page.reload();
   await expect.poll(() => figure.boundingBox()).toEqual(box);
-  const targets = await boxesOf(figure.locator('[data-tap]'));
+  const targets = await boxesOf(figure.locator('[data-tap]:visible'));
   for (const [i, a] of servers.entries()) {
     const b = targets[i] as DOMRect;
     expect(Math.hypot(a.left + a.right - b.left - b.right, a.top + a.bottom - b.top - b.bottom) / 2).toBeLessThan(25);

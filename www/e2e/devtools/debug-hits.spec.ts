@@ -169,6 +169,9 @@ test('a click that arrives inside an animation frame pauses outside it, where th
 test('the page shows the paused step of a move, and Play continues the move after raft.pause()', { tags }, async () => {
   const { page, problems, element, cdp, breakAt, pauseAfter, evaluate } = await open('#servers=3&seed=4', CRASHED);
   const { breakpointId } = await breakAt('fn decide_vote(');
+  // The set-up starts a branch if the page has played before it.
+  const branches = () => page.evaluate(() => raft.cluster.branches().length);
+  const before = await branches();
   const paused = await pauseAfter(() => press('splitVote')(element));
   const { step, headStep } = await evaluate(paused, 'raft.pause(); ({ ...raft.cluster.frame().header })');
   const shown = await evaluate(paused, `raft.shadowRoot.querySelector('.main').innerText`);
@@ -181,6 +184,6 @@ test('the page shows the paused step of a move, and Play continues the move afte
   await expect(stepOf(page)).resolves.toBe(step);
   await press('play')(element);
   await expect.poll(() => stepOf(page)).toBeGreaterThanOrEqual(headStep);
-  await expect(page.evaluate(() => raft.cluster.branches().length)).resolves.toBe(1);
+  await expect(branches()).resolves.toBe(before);
   expect(problems).toEqual([]);
 });

@@ -70,7 +70,7 @@ test('a write says which of two leaders got it', async () => {
   const run = await after(PARTITION);
   const { id, term } = leaderOf(run.frame()) ?? { id: 0, term: 0 };
   const confirmed = move(run, { ...WRITE, server: id });
-  expect(confirmed(200)).toBe(`It went to S${id}, the leader of term ${term}. 3 of 5 servers have a copy.`);
+  expect(confirmed(200)).toBe(`It went to S${id}, the leader of term ${term}. Three of five servers have a copy.`);
   expect(confirmed(0, en, false)).toBe('3 of 5 servers have a copy.');
   const unanswered = move(run, { ...WRITE, client: 'B', server: 2 });
   for (const ms of [0, 5_000]) expect(unanswered(ms)).toMatch(/^It went to S2, the leader of term 1\./);
