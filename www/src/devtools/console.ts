@@ -57,8 +57,11 @@ export interface RaftConsole {
   pause(): void;
   /** Pauses and goes to a recorded step of the current branch, or to the last one if `step` is beyond it. */
   seek(step: number): void;
-  /** Pauses and goes back `n` steps, 1 by default, at most to the start. */
-  stepBack(n?: number): void;
+  /**
+   * Pauses and goes back `n` steps, 1 by default, at most to the start. Every console has this method. It is optional so that
+   * a program's own implementation of this interface compiles without it.
+   */
+  stepBack?(n?: number): void;
   /** Advances simulated time by `ms`, 1 by default. */
   tick(ms?: number): RaftEvent[];
   /** Advances one server's clock by `n` ticks, and fires its due timers. */

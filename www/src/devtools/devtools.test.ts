@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { attach, type ClusterState, type RaftEvent } from '../devtools.js';
+import { attach, type ClusterState, type RaftConsole, type RaftEvent } from '../devtools.js';
 import { Instance } from '../engine/loading/instance.js';
 import { Cluster } from '../engine.js';
 
@@ -171,11 +171,11 @@ test('stepBack goes back, at most to the start, and help lists it', async () => 
   const { cluster, raft } = await start();
   raft.step(5);
   const steps = [undefined, 2, 9].map((n) => {
-    raft.stepBack(n);
+    raft.stepBack?.(n);
     return cluster.frame().header.step;
   });
   expect(steps).toEqual([4, 2, 0]);
-  expect(() => raft.stepBack(-1)).toThrow('Example: raft.stepBack()');
+  expect(() => raft.stepBack?.(-1)).toThrow('Example: raft.stepBack()');
   raft.help();
   expect(info.mock.lastCall?.[0]).toContain('raft.stepBack()');
 });
@@ -229,4 +229,11 @@ test('under manual delivery, a replay of deliveries says how to branch, and that
   raft.seek(4);
   cluster.fork();
   expect(delivers()).toBe(false);
+});
+
+test('a program that implements the console of 0.1.12, which has no stepBack, still compiles', async () => {
+  const { raft } = await elected();
+  const released: Omit<RaftConsole, 'stepBack'> = raft;
+  const own: RaftConsole = { ...released, leader: () => 7 };
+  expect([own.leader(), own.servers()]).toEqual([7, raft.servers()]);
 });
