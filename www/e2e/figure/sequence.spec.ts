@@ -62,6 +62,17 @@ test("the package's recording of a scenario shows the fields that it has", async
   await expect.poll(hasWasm).toBe(false);
 });
 
+test('in print, the caption follows the whole diagram', async () => {
+  const { figure } = await open(`source="${source}"`);
+  await figure.page().emulateMedia({ media: 'print' });
+  const isBelow = async () => {
+    const row = await figure.locator('.sequence-view li').last().boundingBox();
+    const caption = await figure.locator('.captions-slot').boundingBox();
+    return row && caption && caption.y >= row.y + row.height;
+  };
+  await expect.poll(isBelow).toBe(true);
+});
+
 test.for([680, 336])('at %i px, the figure and its poster open on a whole row', async (width) => {
   const text = `show ${show}\n${source}`;
   const page = await openPost(site, text, width);
