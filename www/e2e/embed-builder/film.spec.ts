@@ -160,9 +160,11 @@ test('a GIF begins with its opening caption, plays from start to end, holds its 
   expect([...captions]).toEqual(['Elected.', '<b>Written</b> & committed.']);
 
   const [still, ...frames] = await decodeGif(page, bytes);
-  expect(still).toEqual(frames.at(-1));
   const first = frames[0];
   const last = frames.at(-1);
+  // Each frame has its own palette, which can round a few faint pixels to the background.
+  const nearly = (pixels = 0) => expect.toSatisfy((count: number) => Math.abs(count - pixels) <= 0.002 * pixels);
+  expect(still).toEqual({ ...last, views: nearly(last?.views), caption: nearly(last?.caption) });
   expect(first).toMatchObject({ width: 680, height: 336, ms: 1_600 });
   expect(last?.ms).toBe(2_600);
   expect(first?.red).toBeGreaterThan(240);
