@@ -22,10 +22,12 @@ let problems: string[];
 const THREE = '#servers=3&seed=4&preset=paper';
 const DAY_MS = 24 * 3_600_000;
 
+/** Opens the first tab, and waits until it stores its session, unless `script` is there to make storage fail. */
 async function start(path = THREE, script?: () => void): Promise<void> {
   context = await site.newContext({ reducedMotion: 'reduce' });
   if (script) await context.addInitScript(script);
   await openTab(path);
+  if (!script) await keeps(page);
 }
 
 async function openTab(path = '#sandbox'): Promise<void> {
@@ -143,6 +145,7 @@ test.each(['the default run', 'another cluster', 'a scenario', 'a link'])(
     if (kind === 'a link') {
       await act('linked');
       await go((await element.evaluate((node: Element) => node.cluster?.link())) as string);
+      await keeps(page);
     }
     const address = page.url();
     const mine = await act();
@@ -321,6 +324,7 @@ async function startOverPlainHttp(path = THREE, pages = {}): Promise<string> {
     addEventListener('pageshow', ({ persisted }) => persisted && sessionStorage.setItem(location.pathname, 'restored')),
   );
   await openTab(plain.url + path);
+  await keeps(page);
   await expect(page.evaluate(() => 'locks' in navigator)).resolves.toBe(false);
   return plain.url;
 }
@@ -361,7 +365,6 @@ test('a duplicated tab keeps a run and a session of its own without locks', { ta
 
 test('a page that Back restores gives way to the newer run', { tags: ['quick', 'chromium'] }, async () => {
   await startOverPlainHttp();
-  await keeps(page);
   await act();
   await followBarLink(page, 'Challenges');
   await page.waitForURL(/challenges/);
@@ -378,7 +381,6 @@ test('a page that Back restores gives way to the newer run', { tags: ['quick', '
 test("another site's stale page is not reloaded, and does not save", { tags: ['quick', 'chromium'] }, async () => {
   const html = `<script type="module" src="raft-playground.js"></script><raft-playground controls keep servers="3"></raft-playground>`;
   const url = await startOverPlainHttp('post.html', { 'post.html': html });
-  await keeps(page);
   const old = await act();
   await page.goto(`${url}challenges.html`);
   await page.goto(`${url}post.html`);
@@ -392,7 +394,6 @@ test("another site's stale page is not reloaded, and does not save", { tags: ['q
 
 test('acting and leaving at once keeps the action, and returning adds no row', async () => {
   await start();
-  await keeps(page);
   for (const row of ['3 servers · 1 action', '3 servers · 2 actions']) {
     await element.evaluate((node: Element) => {
       node.cluster?.client('a').put('x', 'last');
@@ -685,7 +686,6 @@ test.each(['a closed tab', 'this tab'])(
       readFileSync(new URL('../../fixtures/53a2d8c0/session.json', import.meta.url), 'utf8'),
     );
     await start();
-    await keeps(page);
     await page.goto(`${site.url}raft-playground.js`);
     await changeStored(page, { ...session, at: Date.now() - DAY_MS });
     await page.evaluate(
