@@ -48,8 +48,7 @@ async function lint(toolchain) {
   await tally.check('clippy', () => rust.clippyHost(full));
   await tally.check('clippy for xtask', rust.clippyXtask);
   await tally.check('the engine with the features that ship', () => rust.checkShippedFeatures(toolchain));
-  // `npm run lint` checks every crate.
-  if (full || asked.includes('lint')) await tally.check('clippy for wasm', () => rust.clippyWasm(toolchain));
+  await tally.check('clippy for wasm', () => rust.clippyWasm(toolchain));
   if (full) await tally.check('clippy for the peer of the checker', rust.lintBenchmarkPeer);
 }
 
