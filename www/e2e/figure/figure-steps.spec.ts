@@ -227,6 +227,19 @@ test('the title stays in view only with its view, and is text', async () => {
   await expect.poll(height).toBe(before + 26);
 });
 
+test('a page can lay the caption over the servers, and put the title last', async () => {
+  const { page, figure } = await open('show="title ring logs caption" start="2"', `title A crash\n${STORY}`);
+  await page.addStyleTag({ content: '::part(caption) { position: absolute; inset: 0 } ::part(title) { order: 1 }' });
+  const partOnTop = () =>
+    figure.getByRole('button', { name: /^S1, / }).evaluate((server) => {
+      const { x, y, width, height } = server.getBoundingClientRect();
+      return (server.getRootNode() as ShadowRoot).elementFromPoint(x + width / 2, y + height / 2)?.part.value;
+    });
+  await expect.poll(partOnTop).toBe('caption');
+  const topOf = async (part: string) => (await figure.locator(`[part="${part}"]`).boundingBox())?.y ?? Number.NaN;
+  await expect.poll(() => topOf('title')).toBeGreaterThan(await topOf('toolbar'));
+});
+
 test('Play, Back and Next follow the published colours', async () => {
   const theme = '--raft-accent: rgb(1, 2, 3); --raft-raised: rgb(4, 5, 6); --raft-line-strong: rgb(7, 8, 9)';
   const { button } = await open(`start="2" style="${theme}"`);

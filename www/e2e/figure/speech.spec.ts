@@ -109,11 +109,27 @@ test('a baked figure says that the engine for a move could not be loaded', async
   await expect.poll(async () => (await speechOf(page)()).at(-1)).toBe(failure);
 });
 
-test('a figure has a name, begins with its caption, and leaves out healthy links and the legend', async () => {
+// Playwright's own snapshot does not follow `aria-owns` in a shadow root, so this reads the browser's tree.
+test('for a screen reader, a figure begins with its caption', { tags: 'chromium' }, async () => {
+  const { page } = await open(markup('rest="3"'));
+  await (await ready(page)).locator('[data-server]').first().waitFor();
+  const session = await page.context().newCDPSession(page);
+  async function spoken(): Promise<string> {
+    const { nodes } = await session.send('Accessibility.getFullAXTree');
+    const textIn = (parent?: (typeof nodes)[number]): string =>
+      (parent?.childIds ?? [])
+        .map((id) => nodes.find(({ nodeId }) => nodeId === id))
+        .map((node) => node?.name?.value || textIn(node))
+        .join('');
+    return textIn(nodes.find(({ role }) => role?.value === 'figure'));
+  }
+  await expect.poll(spoken).toMatch(new RegExp(`^(A cut link)?${CAPTIONS[2]}.*The cluster`));
+});
+
+test('a figure has a name, and leaves out healthy links and the legend', async () => {
   const { page } = await open(markup('rest="3"'));
   const figure = (await ready(page)).getByRole('figure', { name: 'A cut link' });
   await figure.locator('.log-key').first().waitFor();
-  await expect.poll(async () => (await figure.ariaSnapshot()).split('\n')[1]).toContain(CAPTIONS[2]);
   const links = figure.getByRole('button').and(page.locator('[data-link]'));
   await expect(links.evaluateAll((all) => all.map(({ dataset }) => dataset.link))).resolves.toEqual(['1 3']);
   await expect.poll(() => figure.locator('.log-key:not([aria-hidden])').count()).toBe(0);

@@ -38,15 +38,17 @@ export function figureFrame(
   const canRetry = state.fatal && isLoadFailure(state.fatal.error);
   // In a figure without controls, a click toggles playback, so that the user can still stop the animation.
   const toggle = () => figure.controls || dispatch({ name: 'togglePlay', detail: undefined });
+  // Pages that style the parts rely on the order of this markup, so `aria-owns` puts the caption first for screen readers.
   return html`
     <div class="playground figure ${figure.compare ? 'compared' : ''} ${figure.isLesson ? 'lesson' : ''} ${figure.hasTabs ? 'tabbed' : ''} ${status} ${canRetry ? 'can-retry' : ''}" data-layout="figure" data-lacks=${lacks} part="playground" lang=${t.tag} role=${hasRun ? 'figure' : nothing} aria-label=${props.run ? t.words(props.run.experiment.title) : nothing}>
       <div class="main">
         ${title && html`<p class="figure-title" part="title" dir="auto">${title}</p>`}
-        <div class="captions-slot" data-slot="caption" ?hidden=${!viewsIn(figure.show).includes('caption')}></div>
+        <div class="visually-hidden" aria-owns="figure-caption"></div>
         <div class="runs" @click=${toggle}>
           <div class="run">${views(props, figure)}</div>
           <div class="run" data-slot="compare" ?hidden=${!figure.compare}></div>
         </div>
+        <div id="figure-caption" class="captions-slot" data-slot="caption" ?hidden=${!viewsIn(figure.show).includes('caption')}></div>
         <div data-slot="moves" ?hidden=${!props.visible.has('moves')}></div>
         <div class="dock">
           <p class="notice ${state.notice.problem ? 'problem' : ''}" aria-live=${state.isUsed || state.notice.problem ? 'polite' : 'off'}>${hasRun ? state.notice.text : ''}</p>
