@@ -5,6 +5,7 @@ import { readCurriculum } from '../../../../tools/scripts/site/course.mjs';
 import { readLesson } from '../../../../tools/scripts/site/lesson-files.mjs';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { testSample } from '../../../testing/sample.js';
+import { shownValues } from '../../../testing/shown-values.js';
 import type { BaselineRun } from '../../engine/baseline-run.js';
 import { can, type Run } from '../../engine/run.js';
 import { Cluster } from '../../engine.js';
@@ -20,20 +21,21 @@ import { scenarioNames } from '../../state/sources/scenarios.js';
 import { moveTo } from '../../state/story/pacing.js';
 import { pacedRun } from '../../state/story/story.js';
 import { nameWidth } from '../../ui/graphics/names.js';
+import { entryText } from '../../ui/request-text.js';
 import { stageLabels } from '../baseline/labels.js';
 import { findPartitionGroups, readData, withCommonQuality } from './facts.js';
 import { layOut, minimumSize, serverPosition } from './geometry/geometry.js';
 import { layOutRoundRing } from './geometry/round-ring.js';
 import { between, distance } from './geometry/walls.js';
 import { hasLongName } from './labels/names.js';
-import { distanceTo, IMPORTANCE, overlap, type Size } from './labels/placement.js';
+import { distanceTo, IMPORTANCE, overlap, placeLabels, type Size } from './labels/placement.js';
 import type { Measure } from './labels/spots.js';
 import { lossBox } from './marks/loss-mark.js';
 import { clearLosses } from './messages/clear-losses.js';
 import { countKey } from './messages/flights.js';
 import { Losses } from './messages/losses.js';
 import { buildScene, type SceneState, type StageScene } from './scene.js';
-import { NOTE } from './states.js';
+import { NOTE, USUAL_KEYS } from './states.js';
 
 const en = await loadStrings('en');
 const zh = await loadStrings('zh');
@@ -122,15 +124,30 @@ function problemsOf({ labels, placement, context, clients }: StageScene, state: 
 const linesOf = ({ placement }: StageScene, labels: readonly { key: string }[]) =>
   labels.flatMap(({ key }) => placement.get(key)?.spot.flatMap(({ lines }) => lines ?? []) ?? []);
 
-/** A state's label has its keys in order, marks those that are left out, and is the same for equal states. */
+/** A state loses no value that had room, has its keys in order, marks those that are left out, and looks like an equal one. */
 function stateProblems(scene: StageScene): string[] {
+  const { geometry, t } = scene.context;
+  const first = placeLabels(scene.labels, geometry, [legendIn(geometry)]);
+  const note = linesOf(scene, [{ key: NOTE }]).map((line) =>
+    t === zh ? line.replace('所有节点', 'All servers').replace('：', ': ') : line,
+  );
   const looks = new Map<string, string>();
-  return scene.servers.flatMap(({ server, notes: { state }, state: label }) => {
-    const shown = linesOf(scene, label ? [label] : []).flatMap((line) => line.replace(/^· /, '').split(' · '));
+  return scene.servers.flatMap(({ server, notes: { state, showsState }, state: label }) => {
+    const shown = linesOf(scene, label ? [label] : [])
+      .join('·')
+      .replaceAll(' =·', ' = ')
+      .split(/ ?· ?/)
+      .filter(Boolean);
     const look = looks.get(JSON.stringify(state)) ?? shown.join();
     looks.set(JSON.stringify(state), look);
     const isOwn = (text: string, i: number) => state.values[i]?.key.startsWith(text.split(/…| =/)[0] ?? '');
+    const needed = state.values.slice(0, showsState ? USUAL_KEYS : Number(Boolean(label && first.get(label.key))));
+    const values = shownValues(server.id, shown, note);
+    const lost = needed
+      .map(({ key, value }) => entryText(key, value, false, Infinity))
+      .filter((text) => !values.includes(text));
     return [
+      ...lost.map((text) => `lost ${text}`),
       ...(shown.every(isOwn) ? [] : ['has its keys in another order']),
       ...(shown.length > 0 && shown.length < state.size && !shown.at(-1)?.endsWith('…') ? ['has no ellipsis'] : []),
       ...(look === shown.join() ? [] : ['looks different']),

@@ -1,11 +1,10 @@
 // Gives each server's state one label, in the fullest form that has room beside all of them. This runs after all other labels are placed.
 
-import type { CoreStrings } from '../../i18n/index.js';
-import { cutTo } from '../../ui/graphics/measure.js';
-import { entryText } from '../../ui/request-text.js';
+import { entryText, MAX_LENGTH } from '../../ui/request-text.js';
 import type { MachineState, StateValue } from './facts.js';
-import { type Geometry, lineHeight, serverPosition } from './geometry/geometry.js';
+import { type Geometry, lineHeight, type Point, serverPosition } from './geometry/geometry.js';
 import { distance } from './geometry/walls.js';
+import type { LabelContext } from './labels/drawn-label.js';
 import { serverList, wrap } from './labels/labels.js';
 import {
   type Box,
@@ -16,18 +15,19 @@ import {
   type Spot,
   touches,
 } from './labels/placement.js';
-import { besideServer, type Measure, MIN_FONT, onStage, outsideRing, sizeOf } from './labels/spots.js';
+import { besideServer, MIN_FONT, onStage, sizeOf } from './labels/spots.js';
 
 /** The most keys that a server shows, unless the state is highlighted. */
 export const USUAL_KEYS = 3;
 /** The label key of the note, which has the states that do not fit beside their servers. */
 export const NOTE = 'state note';
-/** The widths to which a value is cut, if even one key has no room otherwise. */
-export const VALUE_WIDTHS = [170, 145, 125, 105, 84] as const;
 /** Even a highlighted key or value is cut beyond this many characters. */
 const MAX_WHOLE = 48;
+/** The lengths to which keys and values are cut, if even one key has no room otherwise. */
+const LENGTHS = [MAX_WHOLE, 24, MAX_LENGTH];
+const SMALL_CLUSTER = 5;
 const MAX_NOTE_LINES = 3;
-const NOTE_WIDTHS = [260, 120];
+const NOTE_WIDTHS = [260, 170, 120, 90];
 const NOTE_STEP = 14;
 
 export interface ServerState {
@@ -40,15 +40,9 @@ export interface ServerState {
   isStale: boolean;
 }
 
-interface Stage {
-  geometry: Geometry;
-  measure: Measure;
-  t: CoreStrings;
-}
-
 /** The last text ends with an ellipsis if the state has further keys. */
 const marked = (texts: string[], hasMore: boolean): string[] =>
-  hasMore ? [...texts.slice(0, -1), `${texts.at(-1)?.replace(/…$/, '') ?? ''} …`.trim()] : texts;
+  hasMore ? [...texts.slice(0, -1), `${texts.at(-1) ?? ''} …`.trim()] : texts;
 
 /** The first `count` values, for a server's accessible name. */
 export function spokenValues({ values, size }: MachineState, count: number, isWhole = false): string[] {
@@ -57,35 +51,35 @@ export function spokenValues({ values, size }: MachineState, count: number, isWh
   return marked(texts, shown.length < size);
 }
 
-/** The first `count` values as they are drawn, each at most `px` wide. */
-export function valueTexts(state: MachineState, count: number, px: number, { geometry, measure, t }: Stage): string[] {
-  const cut = (text: string, room: number) => cutTo(endCut(text), room, geometry.font, measure);
+/** The first `count` values as they are drawn. Keys and values are whole up to `length`. */
+export function valueTexts(
+  state: MachineState,
+  count: number,
+  length: number,
+  { t, abbreviate }: LabelContext,
+): string[] {
+  const cut = (text: string) => abbreviate(text, length);
   const shown = state.values.slice(0, count);
   const labels = shown.filter(({ isLabel }) => isLabel);
+  const hasMore = shown.length < state.size;
+  // All labels share one text, the oldest first. So the ellipsis for older ones stands before them.
+  const older = hasMore && count > 0 && state.values.every(({ isLabel }) => isLabel) ? ['…'] : [];
   const textOf = (one: StateValue) => {
-    const { key, value, isLabel } = one;
-    // All labels share one text, the oldest first.
-    if (isLabel) return one === labels[0] ? cut(t.cluster.applied(labels.map((label) => label.key).reverse()), px) : '';
-    const rest = ` = ${endCut(value) || '""'}`;
-    // A long key leaves most of the room to its value.
-    const start = cut(key, Math.max(0.4 * px, px - measure(rest, geometry.font)));
-    return start + cutTo(rest, px - measure(start, geometry.font), geometry.font, measure);
+    if (!one.isLabel) return entryText(cut(one.key), cut(one.value), false, Infinity);
+    return one === labels[0] ? t.cluster.applied([...older, ...labels.map(({ key }) => cut(key)).reverse()]) : [];
   };
-  return marked(shown.map(textOf).filter(Boolean), shown.length < state.size);
+  return marked(shown.flatMap(textOf), hasMore && older.length === 0);
 }
-
-const endCut = (text: string): string =>
-  [...text].length > MAX_WHOLE ? `${[...text].slice(0, MAX_WHOLE - 1).join('')}…` : text;
 
 /** One line for each set of servers that have the same values. */
 export function sharedLines(
   states: readonly Pick<ServerState, 'id' | 'state'>[],
   count: number,
-  stage: Stage,
-  px = Infinity,
+  stage: LabelContext,
+  length = MAX_WHOLE,
 ): string[] {
   const { t, geometry } = stage;
-  const texts = states.map(({ state }) => valueTexts(state, count, px, stage).join(' · '));
+  const texts = states.map(({ state }) => valueTexts(state, count, length, stage).join(' · '));
   return [...new Set(texts)].map((text) => {
     const ids = states.flatMap(({ id }, i) => (texts[i] === text ? id : []));
     const isAll = ids.length === geometry.places.size && ids.length > 1;
@@ -98,7 +92,7 @@ export function* stateSpots(
   { id, caption, isStale }: Pick<ServerState, 'id' | 'caption' | 'isStale'>,
   texts: readonly string[],
   placed: Placement,
-  { geometry, measure }: Stage,
+  { geometry, measure }: LabelContext,
 ): Generator<Spot | null> {
   const center = serverPosition(geometry, id);
   const boxes = caption.flatMap((key) => placed.get(key)?.spot ?? []);
@@ -109,8 +103,10 @@ export function* stateSpots(
   const stack = (lines: readonly string[], x: number, top: number, align = 0) =>
     lines.map(boxOf).map((box, i) => onStage({ ...box, x: x + (align * box.width) / 2, y: top + i * step }, geometry));
   const joined = isStale || texts.length === 1 ? [] : [[texts.join(' · ')]];
+  // A single value may go below its key.
+  const broken = isStale || texts.length > 1 ? [] : [texts.flatMap((text) => text.split(/(?<= =) /))];
   const candidates: Box[][] = [];
-  for (const lines of [...joined, texts])
+  for (const lines of [...joined, texts, ...broken])
     for (const anchor of new Set([last, head])) {
       const top = anchor.y < center.y ? anchor.y - lines.length * step : anchor.y + step;
       const inLine = boxOf(`· ${lines[0]}`);
@@ -124,32 +120,33 @@ export function* stateSpots(
     for (const [{ x, y }] of besideServer(center, size, geometry))
       candidates.push(stack(lines, x, y - ((lines.length - 1) / 2) * step));
   }
-  // A line that reaches nearer to a neighbour would be mistaken for that server's.
-  const others = [...geometry.places.values()].filter((other) => other !== center);
-  const isOwn = ({ x, y, width }: Box) =>
-    [-1, 1].every((side) => {
-      const end = { x: x + (side * width) / 2, y };
-      return others.every((other) => distance(end, other) > distance(end, center) + 4);
-    });
+  // A line that is nearer to a neighbour would be mistaken for that server's.
+  const isOwn = (box: Box) => isNearest(box, center, geometry);
   for (const [first, ...rest] of candidates) yield first && [first, ...rest].every(isOwn) ? [first, ...rest] : null;
 }
 
+const isNearest = (point: Point, server: Point, { places }: Geometry): boolean =>
+  [...places.values()].every((other) => other === server || distance(point, other) > distance(point, server) + 4);
+
 export interface StateOptions {
   isHighlighted: boolean;
+  /** A figure or a lesson shows further keys in the note. Elsewhere a workload would make that flicker. */
+  isStory: boolean;
   /** A picture has either the whole states, or none. */
   isPicture: boolean;
 }
 
 /**
- * Every server gets the same form, because a value beside only some would say that the others have none. No label lies across a
- * link, and no other label moves. `placement` has the shortest form of each state, where that found room.
+ * Every server gets the same form, because a value beside only some would say that the others have none. Whole values come first,
+ * then more keys, and then text that is clear of the links. No other label moves. `placement` has the shortest form of each state,
+ * where that found room.
  */
 export function fitStates(
   placement: Placement,
   servers: readonly ServerState[],
-  { isHighlighted, isPicture }: StateOptions,
+  { isHighlighted, isStory, isPicture }: StateOptions,
   controls: readonly Box[],
-  stage: Stage,
+  stage: LabelContext,
 ): Placement {
   const { geometry } = stage;
   if (servers.length === 0) return placement;
@@ -160,7 +157,13 @@ export function fitStates(
       side.filter((b) => a < b).map((b) => [serverPosition(geometry, a), serverPosition(geometry, b)] as const),
     ),
   );
-  const isClear = (box: Box) => !touches(links, box, 0.5);
+  /** Whether a line has its value, crosses no link, and neither of its ends reaches towards a neighbour. */
+  const isTidy = (box: Box, id: number) =>
+    !box.lines?.[0]?.endsWith(' =') &&
+    !touches(links, box, 0.5) &&
+    [-1, 1].every((side) =>
+      isNearest({ x: box.x + (side * box.width) / 2, y: box.y }, serverPosition(geometry, id), geometry),
+    );
 
   /** Puts a label in a free spot. `null` if there is none. */
   function add(placed: Placement, label: Label, spots: Iterable<Spot | null>, allows: (box: Box) => boolean) {
@@ -175,55 +178,96 @@ export function fitStates(
     return spot ? new Map(placed).set(label.key, { label, spot, index }) : null;
   }
 
-  const beside = (count: number, px: number, allows: (box: Box) => boolean = isClear) =>
-    servers.reduce<Placement | null>((placed, server) => {
-      const texts = valueTexts(server.state, count, px, stage);
-      return placed && add(placed, server.label, stateSpots(server, texts, placed, stage), allows);
-    }, without(servers));
+  const addValues = (placed: Placement, server: ServerState, { beside, length, mustBeTidy }: Form) => {
+    const spots = stateSpots(server, valueTexts(server.state, beside, length, stage), placed, stage);
+    return add(placed, server.label, spots, (box) => !mustBeTidy || isTidy(box, server.id));
+  };
 
-  const stale = servers.filter(({ isStale }) => isStale);
-  const others = servers.filter(({ isStale }) => !isStale);
-  function inNote(count: number, allows: (box: Box) => boolean) {
-    const lines = sharedLines(servers, count, stage, VALUE_WIDTHS[0]);
-    const label = { key: NOTE, importance: IMPORTANCE.extra, prefers: outsideRing(geometry), spots: () => [] };
-    return lines.length > MAX_NOTE_LINES ? null : add(without(others), label, noteSpots(lines, stage), allows);
+  const onlyStale = without(servers.filter(({ isStale }) => !isStale));
+  const tried = new Map<string, Placement | null>();
+  function besideServers(form: Form): Placement | null {
+    const key = `${form.beside} ${form.length} ${form.mustBeTidy}`;
+    const addTo = (placed: Placement | null, server: ServerState) => placed && addValues(placed, server, form);
+    if (!tried.has(key)) tried.set(key, servers.reduce(addTo, without(servers)));
+    return tried.get(key) ?? null;
+  }
+
+  function place(form: Form): Placement | null {
+    const { count, beside, length, mustBeTidy } = form;
+    const placed = beside > 0 ? besideServers(form) : onlyStale;
+    if (!placed || beside === count) return placed;
+    // Labels are one list, which is not split.
+    if (beside > 0 && servers.some(({ state }) => state.values[beside]?.isLabel)) return null;
+    const rest = servers.flatMap(({ id, state: { values, size } }) =>
+      size > beside ? { id, state: { values: values.slice(beside), size: size - beside } } : [],
+    );
+    const lines = sharedLines(rest, count - beside, stage, length);
+    if (count > 1 && lines.length > MAX_NOTE_LINES) return null;
+    // In a small cluster, states that differ are easier to compare beside their servers, even across a link.
+    if (beside === 0 && mustBeTidy && lines.length > 1 && servers.length <= SMALL_CLUSTER) return null;
+    const note = noteLabel(lines, stage);
+    return add(placed, note, note.spots(placed), (box) => isHighlighted || count === 1 || stage.isClearOfMessages(box));
   }
 
   const longest = Math.max(...servers.map(({ state }) => state.values.length));
-  const limit = isHighlighted || isPicture ? longest : Math.min(USUAL_KEYS, longest);
-  /** Fewer keys come before a value that is cut. */
-  function shortened(allows?: (box: Box) => boolean): Placement | null {
-    const counts = Array.from({ length: limit }, (_, i) => [limit - i, Infinity] as const);
-    for (const [count, px] of [...counts, ...VALUE_WIDTHS.map((width) => [1, width] as const)]) {
-      const placed = beside(count, px, allows);
-      if (placed) return placed;
-    }
-    return null;
+  if (isPicture) {
+    const whole = { count: longest, beside: longest, length: MAX_WHOLE };
+    return place({ ...whole, mustBeTidy: true }) ?? place({ ...whole, mustBeTidy: false }) ?? onlyStale;
   }
-
-  const anywhere = () => true;
-  if (isPicture) return beside(limit, Infinity) ?? without(others);
-  if (isHighlighted)
-    return (
-      beside(limit, Infinity) ??
-      inNote(limit, anywhere) ??
-      shortened() ??
-      shortened(anywhere) ??
-      inNote(1, anywhere) ??
-      placement
-    );
-  const isPost = geometry.inPost === true;
+  for (const form of formsOf(isHighlighted ? longest : Math.min(USUAL_KEYS, longest))) {
+    const isAllowed = isStory || isHighlighted || form.count === 1 || (form.mustBeTidy && form.beside === form.count);
+    const placed = isAllowed && place(form);
+    if (placed) return placed;
+  }
+  // At last, the note has only the servers without room. If it has none either, they get an ellipsis.
+  const lacking = servers.filter(({ label }) => !placement.get(label.key));
+  if (lacking.length === 0) return placement;
+  const note = noteLabel(sharedLines(lacking, 1, stage, MAX_LENGTH), stage);
+  const ellipsis = { count: 0, beside: 0, length: MAX_LENGTH, mustBeTidy: false };
   return (
-    shortened() ??
-    inNote(1, isClear) ??
-    (isPost ? without(others) : (shortened(anywhere) ?? (stale.length > 0 ? placement : without(servers))))
+    add(placement, note, note.spots(placement), () => true) ??
+    lacking.reduce((placed, server) => addValues(placed, server, ellipsis) ?? placed, placement)
   );
 }
 
+/** One way to show the states. */
+interface Form {
+  /** The number of keys. The first `beside` of them stand beside each server, and the others in the note. */
+  count: number;
+  beside: number;
+  /** Keys and values are whole up to this length. */
+  length: number;
+  mustBeTidy: boolean;
+}
+
+/** The forms with up to `most` keys, best first. */
+function* formsOf(most: number): Generator<Form> {
+  for (const length of LENGTHS)
+    for (let count = most; count > 0; count--)
+      for (const mustBeTidy of [true, false])
+        for (let beside = count; beside >= 0; beside--) yield { count, beside, length, mustBeTidy };
+}
+
+export const noteLabel = (lines: readonly string[], stage: LabelContext): Label => ({
+  key: NOTE,
+  importance: IMPORTANCE.extra,
+  prefers: stage.isOutsideRing,
+  spots: () => noteSpots(lines, stage),
+});
+
 /** Spots for the note, anywhere on the stage: from the bottom up and from the middle outwards. Narrower wrapping is tried last. */
-function* noteSpots(texts: readonly string[], { geometry, measure }: Stage): Generator<Spot> {
+function* noteSpots(texts: readonly string[], { geometry, measure }: LabelContext): Generator<Spot> {
   for (const room of NOTE_WIDTHS) {
-    const lines = texts.flatMap((text) => wrap(text.split(/(?<=[·:]) /), (line) => measure(line, MIN_FONT) <= room));
+    const fits = (line: string) => measure(line, MIN_FONT) <= room;
+    // The halves of a broken number would read as two numbers.
+    if (
+      texts
+        .join(' ')
+        .match(/\d+/g)
+        ?.some((number) => !fits(number))
+    )
+      return;
+    const lines = texts.flatMap((text) => wrap(text.split(/(?<=[·:,]) /), fits));
     const width = Math.max(...lines.map((line) => measure(line, MIN_FONT))) + 12;
     const height = lines.length * lineHeight(MIN_FONT) + 6;
     for (let y = geometry.height - height / 2; y >= height / 2; y -= NOTE_STEP / 2)

@@ -32,11 +32,7 @@ describe.each([
   test.each([
     ['votes', 'servers 4\nsplit-vote S1 S3\nhighlight votes', /2 of 4 votes.*voted S1.*voted S3/],
     ['timeouts', `${LED}highlight timeouts`, /(Follower\|\d+ ms.*){2}/],
-    [
-      'the timeouts of a crowd',
-      'servers 10\nelect S1\nhighlight timeouts',
-      either(/(S\d+: \d+ ms\|){9}/, /election timer/),
-    ],
+    ['the timeouts of a crowd', 'servers 10\nelect S1\nhighlight timeouts', /(S\d+: \d+ ms\|){9}/],
     [
       'progress',
       `${LED}crash S3\nwrite x = 2\nhighlight progress`,
@@ -90,6 +86,19 @@ describe.each([
     expect(svg).not.toContain(' opacity=');
   });
 
+  test('the badges of the quorums on their servers, and in the legend', async () => {
+    const markup = parseHtml(await draw(`${LED}highlight quorums\n> Look.`));
+    const ring = all(markup, 'svg').findLast((svg) => textContent(svg).includes('in both')) ?? markup;
+    for (const colour of [LIGHT.candidate, LIGHT.leader])
+      expect(all(ring, `path[stroke="${colour}"][stroke-width="1.7"]`).length).toBeGreaterThanOrEqual(3);
+  });
+
+  test('every label of a highlighted state', async () => {
+    const labels = [100, 200, 300, 400].map((value) => `SET balance ${value}`);
+    const text = `servers 3\nelect S1\n${labels.map((label) => `append "${label}"\n`).join('')}wait 200ms\nhighlight state\n> Look.`;
+    expect(texts(await draw(text)).join(' ')).toContain(`applied ${labels.join(', ')}`);
+  });
+
   test('nothing of the history behind given logs', async () => {
     const before = await draw(`rest 1\n${GIVEN}`);
     expect(
@@ -111,6 +120,11 @@ describe.each([
 });
 
 describe('a picture', () => {
+  test('names its messages while something else is highlighted', async () => {
+    const markup = await picture('elect S1 nowait\nwait for RequestVoteReply\nhighlight votes\n> Votes.');
+    expect(texts(markup)).toContain('RequestVoteReply');
+  });
+
   test('shows the chosen caption, and lists a read only at the caption after it', async () => {
     const figure = await record(`${LED}read x\n> One.\ncrash S2\n> Two.\n> Three.`);
     const shown = captionNumbers(figure).map((caption) => texts(pictureOf(figure, { language: 'en', caption })));

@@ -6,8 +6,8 @@ import { hasClient, targetsOf } from '../../model/figure/highlight.js';
 import type { OperationView } from '../../model/index.js';
 import type { ClientFact } from '../../model/stage-facts.js';
 import { readData, type StageData } from '../../panels/stage/facts.js';
-import { answerInPost } from '../../panels/stage/marks/client-mark.js';
-import { requestText } from '../../ui/request-text.js';
+import { abbreviator } from '../../panels/stage/labels/abbreviate.js';
+import { clientTexts } from '../../panels/stage/marks/client-mark.js';
 import { sentences } from './alternative.js';
 import { type Block, chip, column } from './blocks.js';
 import type { Scene } from './view.js';
@@ -45,19 +45,14 @@ export function requestsOf(scene: Scene, isHistory = false): ClientFact[] {
   });
 }
 
-function textsOf(fact: ClientFact, t: Scene['t']): [request: string, answer: string] {
-  const { operation } = fact;
-  return [
-    requestText(operation, t.isLabel(operation.key, operation.value), MAX_LENGTH),
-    answerInPost(fact, t, MAX_LENGTH),
-  ];
-}
-
 export function drawRequests(scene: Scene, width: number, isHistory: boolean): Block {
   const { t, highlight } = scene;
-  const chips = requestsOf(scene, isHistory).map((fact) => {
+  const requests = requestsOf(scene, isHistory);
+  const { states, clients } = dataOf(scene);
+  const style = { t, inPost: true, abbreviate: abbreviator({ states, clients: [...clients, ...requests] }) };
+  const chips = requests.map((fact) => {
     const { operation, server, stale } = fact;
-    const text = t.cluster.clientLabel(operation.client, server, textsOf(fact, t).join(' '));
+    const text = t.cluster.clientLabel(operation.client, server, clientTexts(fact, MAX_LENGTH, style).join(' '));
     const tone = hasClient(highlight, operation.client) ? 'highlighted' : 'plain';
     return { ...chip(text, stale ? 'bad' : tone, width), alternative: sentences([text], t) };
   });

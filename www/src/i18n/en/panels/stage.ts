@@ -52,6 +52,7 @@ export const cluster = {
     ...(notes.commits ? ['in the quorum of the last commit'] : []),
   ],
 
+  cardAt: (client: string, server: string): string => `${client} at ${server}`,
   clientLabel: (name: string, server: number | null, request: string): string =>
     `Client ${name}${server === null ? '' : ` at S${server}`}: ${request}`,
   answer: {

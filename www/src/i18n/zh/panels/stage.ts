@@ -42,6 +42,7 @@ export const cluster: typeof english = {
     ...(commits ? ['属于最近一次提交的多数派'] : []),
   ],
 
+  cardAt: (client, server) => `${client} 访问 ${server}`,
   clientLabel: (name, server, request) => `客户端 ${name}${server === null ? '' : `，访问 S${server}`}：${request}`,
   answer: {
     ok: '成功',

@@ -51,6 +51,14 @@ export function layOutPartition(places: ReadonlyMap<number, Point>, groups: read
   };
 }
 
+/** Whether two points are on one side of a partition. Outside the ring, each wall is taken to go straight on. */
+export const areOnOneSide = (walls: readonly Wall[], a: Point, b: Point): boolean =>
+  firstWall(
+    walls.map(([from, to]) => [from, between(from, to, 100)]),
+    a,
+    b,
+  ) > 1;
+
 /** The fraction of the way from `a` to `b` at which the first wall stands; infinite if there is none. */
 export function firstWall(walls: readonly Wall[], a: Point, b: Point): number {
   const cross = (p: Point, q: Point, r: Point, s: Point) => (q.x - p.x) * (s.y - r.y) - (q.y - p.y) * (s.x - r.x);

@@ -1,0 +1,131 @@
+// A ring that is short of room still does not mislead. A figure paints the same scene as its poster.
+
+import { describe, expect, test } from 'vitest';
+import { shownValues } from '../../../../testing/shown-values.js';
+import { minimumSize, serverPosition } from '../../../panels/stage/geometry/geometry.js';
+import { distance, firstWall } from '../../../panels/stage/geometry/walls.js';
+import { type Box, distanceTo } from '../../../panels/stage/labels/placement.js';
+import { NOTE } from '../../../panels/stage/states.js';
+import { record } from '../../markdown/recorder.js';
+import { stillAt } from '../../picture/picture.js';
+import type { Scene } from '../view.js';
+import { ringScene } from './ring.js';
+
+/** `; ` separates the lines of the story. */
+async function ringOf(story: string, width: number, isPicture = false) {
+  const recorded = await record(`${story}; > Look.`.replaceAll('; ', '\n'));
+  const scene = stillAt(recorded, 1, 'en').still.scenes[0] as Scene;
+  const { height } = minimumSize(scene.run.frame().header.servers);
+  const { stage, table } = ringScene(scene, width, isPicture ? undefined : height);
+  const { geometry } = stage.context;
+  const linesOf = (key: string) => stage.placement.get(key)?.spot.flatMap(({ lines = [] }) => lines) ?? [];
+  function card(client: string, server: number) {
+    const box = stage.placement.get(`client ${client} ${server}`)?.spot[0] as Box;
+    const [heading, ...request] = box.lines ?? [];
+    const [nearest] = [...geometry.places]
+      .sort(([, a], [, b]) => distanceTo(box, a) - distanceTo(box, b))
+      .map(([id]) => id);
+    const isBeyondWall = firstWall(geometry.walls, box, serverPosition(geometry, server)) < 1;
+    return { heading, request: request.join(' '), nearest, isBeyondWall };
+  }
+  const values = stage.servers.map(({ server: { id } }) => shownValues(id, linesOf(`state ${id}`), linesOf(NOTE)));
+  return { stage, table, card, values };
+}
+
+const SPLIT = 'elect S1; write balance = 100; partition S1 S2; elect S3';
+const TWO_WRITES = `${SPLIT}; write balance = 101 to S1 as B; write balance = 102 to S3`;
+
+// These are the rings of figures that are 680, 360 and 336 px wide.
+describe.for([319, 338, 314])('in a ring of %i px', (width) => {
+  test.for(['figure', 'picture'])('each card of a %s stands at its leader, with its request', async (kind) => {
+    const { card } = await ringOf(TWO_WRITES, width, kind === 'picture');
+    expect(card('A', 3)).toMatchObject({ request: 'put balance = 102 → OK', nearest: 3, isBeyondWall: false });
+    expect(card('B', 1)).toMatchObject({ request: 'put balance = 101 → unknown', nearest: 1, isBeyondWall: false });
+  });
+
+  test('a stale read stands at the old leader, and the write that it missed at the new one', async () => {
+    const { card } = await ringOf(
+      `rule read-index off; ${SPLIT}; write balance = 102 to S3; read balance from S1 as B`,
+      width,
+    );
+    expect(card('A', 3)).toMatchObject({ request: 'put balance = 102 → OK', nearest: 3 });
+    expect(card('B', 1)).toMatchObject({ request: 'get balance → 100 (stale)', nearest: 1 });
+  });
+
+  test.for([
+    [3, 2, 'S2', 3],
+    [5, 2, 'S2 S3', 5],
+    [5, 4, 'S3 S4', 1],
+    [5, 5, 'S5 S1', 2],
+    [7, 1, 'S1 S2 S3', 4],
+    [9, 1, 'S1 S2 S3 S4', 6],
+  ] as const)(
+    'of %i servers with the old leader S%i, cards keep their sides, and values stay whole',
+    async ([count, old, side, next]) => {
+      const split = `servers ${count}; elect S${old}; write owner = alice; wait 200ms; partition ${side}; elect S${next}`;
+      const { card, values } = await ringOf(
+        `${split}; write owner = bob to S${old} as B; write owner = carol to S${next}`,
+        width,
+      );
+      for (const [client, server, value] of [
+        ['A', next, 'carol'],
+        ['B', old, 'bob'],
+      ] as const) {
+        const { heading, request, nearest, isBeyondWall } = card(client, server);
+        expect(request).toContain(`put owner = ${value}`);
+        expect(isBeyondWall).toBe(false);
+        if (nearest !== server) expect(heading).toBe(`client ${client} at S${server}`);
+      }
+      expect([values[old - 1], values[next - 1]]).toEqual([['owner = alice'], ['owner = carol']]);
+    },
+  );
+
+  const diverged = (key: string, before: string, after: string) =>
+    ringOf(
+      `elect S1; write ${key} = ${before}; wait 200ms; partition S1 S2; elect S3; write ${key} = ${after}; wait 200ms`,
+      width,
+    );
+
+  test('the values on both sides of a partition are whole', async () => {
+    const { values } = await diverged('leader', 'node-1', 'node-3');
+    expect(values).toEqual([1, 1, 3, 3, 3].map((id) => [`leader = node-${id}`]));
+  });
+
+  test('a number is whole beside a second key', async () => {
+    const story =
+      'elect S1; write balance = 1000000; wait 200ms; isolate S3; write balance = 1000500; write x = 1; wait 200ms; read balance';
+    const [fresh, behind] = [['balance = 1000500', 'x = 1'], ['balance = 1000000']];
+    expect((await ringOf(story, width)).values).toEqual([fresh, fresh, behind, fresh, fresh]);
+  });
+
+  test('values of 200 characters that differ in the middle are marked as cut, and look different', async () => {
+    const long = (middle: string) => `${'v'.repeat(100)}${middle}${'v'.repeat(99)}`;
+    const { values, card } = await diverged('k', long('a'), long('b'));
+    expect([values[0], values[2]]).toEqual([['k = vvv…avv…vvv'], ['k = vvv…bvv…vvv']]);
+    expect(card('A', 3).request).toBe('put k = vvv…bvv…vvv → OK');
+  });
+
+  test.for([
+    [
+      'servers 3; elect S1; change S3 S4 S5 nowait; wait for replication',
+      width < 338 ? /reachable/ : /3 of 3 reachable/,
+    ],
+    ['servers 6; elect S1; highlight configuration', /reachable.*S6.*6\/6/],
+  ] as const)('the voter table of "%s" says what it counts', async ([story, words]) => {
+    const { table } = await ringOf(story, width);
+    expect(table?.drawn.marks.flatMap((mark) => ('text' in mark ? mark.text : [])).join()).toMatch(words);
+  });
+
+  test('the trail of a message leads back to its sender', async () => {
+    const { stage } = await ringOf(
+      'servers A B C; elect A; write replicas = 3; change C D E nowait; wait for replication',
+      width,
+    );
+    const { geometry } = stage.context;
+    expect(stage.flights).toHaveLength(4);
+    for (const flight of stage.flights) {
+      expect(distance(flight.tail, serverPosition(geometry, flight.message.from))).toBeLessThan(geometry.radius + 2);
+      expect(distance(flight.tail, flight)).toBeGreaterThan(2 * geometry.message);
+    }
+  });
+});
