@@ -1,4 +1,4 @@
-// A figure still shows what it showed in 0.1.11. It may show more.
+// A figure still shows what it showed in 0.1.11 and 0.1.12. It may show more.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -8,13 +8,16 @@ import { factsAt, type ReleasedFigure } from './figure-facts.js';
 
 const site = useSite();
 
-const FIGURES: ReleasedFigure[] = JSON.parse(
-  readFileSync(new URL('../../fixtures/9632b105/figures.json', import.meta.url), 'utf8'),
-);
-const QUICK = ['crash after an answer', 'quorums'];
+const FIGURES = ['9632b105', '1a76faa2'].flatMap((release) => {
+  const figures: ReleasedFigure[] = JSON.parse(
+    readFileSync(new URL(`../../fixtures/${release}/figures.json`, import.meta.url), 'utf8'),
+  );
+  return figures.map((figure) => ({ ...figure, release }));
+});
+const QUICK = ['crash after an answer', 'quorums', 'two writes in a split brain'];
 
-for (const { name, width, text, captions } of FIGURES)
-  test(`${name} at ${width} px has its clients, timers, voter table and legends`, {
+for (const { release, name, width, text, captions } of FIGURES)
+  test(`${name} at ${width} px shows what it did at ${release}`, {
     tags: QUICK.includes(name) && width === 680 ? 'quick' : [],
   }, async () => {
     const page = await openPost(site, text, width);
