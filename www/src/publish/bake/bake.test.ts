@@ -533,7 +533,7 @@ describe('a figure downloaded from the Embed page', () => {
   const fileOf = (release: string) =>
     readFileSync(new URL(`../../../fixtures/${release}/figure.html`, import.meta.url));
 
-  test.for(['1a5f9a50', 'd17e570c', '9632b105', '1a76faa2'])('of %s is left alone', async (release) => {
+  test.for(['1a5f9a50', 'd17e570c', '9632b105', '1a76faa2', '0d83b5f3'])('of %s is left alone', async (release) => {
     const site = { folder: 'raft', read: () => undefined };
     await expect(planPage('raft/figure.html', fileOf(release), site)).resolves.toBeUndefined();
   });
