@@ -17,6 +17,7 @@ export const RELEASES = [
   'd17e570c',
   '9632b105',
   '1a76faa2',
+  '0d83b5f3',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 

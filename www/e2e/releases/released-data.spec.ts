@@ -295,6 +295,10 @@ test.for([
   ['1a76faa2', 'edited'],
   ['1a76faa2', 'replaced'],
   ['1a76faa2', 'named'],
+  ['0d83b5f3', 'made'],
+  ['0d83b5f3', 'edited'],
+  ['0d83b5f3', 'replaced'],
+  ['0d83b5f3', 'named'],
 ] as const)('a run that %s put in a post has its captions at their steps: as %s', async ([release, state]) => {
   const { address, moments } = JSON.parse(fixture(release, 'embed-page.json'))[state];
   const { page, problems } = await site.visit(address);
