@@ -82,7 +82,9 @@ function bareRing(scene: Scene): Block {
 }
 
 function bareLogs(scene: Scene): Block {
-  const logs = aroundServers(drawLogs(scene, 240, true), 14);
+  const whole = drawLogs(scene, 240, true);
+  const [first = 0, second = 0] = whole.marks.filter(isServerName).map(yOf);
+  const logs = aroundServers(whole, (second - first) / 2);
   // Terms and commands have one character. Longer texts are the servers' names and roles.
   const marks = logs.marks.flatMap((mark): Mark | [] => {
     if (mark.kind !== 'text') return mark;
