@@ -71,6 +71,18 @@ test('a GIF marks the columns that its logs have no room for', async () => {
   await expect(texts()).resolves.toContain('‹');
 });
 
+test('a GIF has the whole legend of its logs', async () => {
+  const split = 'partition S1 S2\nelect S3\nwrite balance = 101 to S1 as B\nwrite balance = 102 to S3';
+  const script = `servers 5\nelect S1\nwrite balance = 100\n${split}\n> Split.\nwait 1ms\n> Later.`;
+  const { page } = await builder({ script, start: '1', end: '2' });
+  const texts = await watchTexts(page);
+  await saved(button(page, 'gif'));
+  await expect(texts()).resolves.toEqual(
+    expect.arrayContaining(['known committed', 'no-op: a new leader’s empty entry']),
+  );
+  await expect(texts()).resolves.not.toContain('…');
+});
+
 type Box = [x: number, y: number, width: number, height: number];
 
 /** Where each text that is painted on a canvas from here on was last painted. */

@@ -15,6 +15,9 @@ import { FilmError } from './encoder.js';
 /** The figure is paused, but must look as it does in playback. */
 const AS_PLAYING = '.captions-slot .earlier { display: none } .captions-slot .outdated { visibility: hidden }';
 const CAPTIONS = '.captions-slot p:not(.visually-hidden, .outdated)';
+/** The heading of the logs is a button while their legend leaves something out. */
+const LEGEND_BUTTON = '.view:not([hidden]) button.log-heading';
+const GROWTH = { stepPx: 16, mostPx: 256 };
 
 export class OffscreenFigure {
   readonly #box = document.createElement('div');
@@ -76,6 +79,7 @@ export class OffscreenFigure {
     // The file is the same whether or not its author prefers reduced motion.
     store.set({ still: false });
     await this.#fitTexts(story);
+    await this.#fitLegend(story, signal);
     return story;
   }
 
@@ -94,13 +98,17 @@ export class OffscreenFigure {
 
   /** What the figure shows at a place of its story. */
   async draw(at: number): Promise<Drawing> {
+    await this.#layOut(at);
+    return captureDrawing(this.#views, (panel) => panel.figure?.());
+  }
+
+  async #layOut(at: number): Promise<void> {
     this.#show(at);
     // A view learns of a new size only in the next animation frame.
     const views = [...this.#views.root.querySelectorAll('.view > [data-slot]')];
     const layout = views.map(({ clientWidth, clientHeight }) => [clientWidth, clientHeight]).join();
     if (layout !== this.#layout) await waitForLayout(this.#views.scheduler);
     this.#layout = layout;
-    return captureDrawing(this.#views, (panel) => panel.figure?.());
   }
 
   dispose(): void {
@@ -114,6 +122,23 @@ export class OffscreenFigure {
   #show(at: number): void {
     this.store.storyPlayer?.show(at);
     this.#element.refresh();
+  }
+
+  /** A file has no button that opens the legend, so it is made taller until the legend is whole. */
+  async #fitLegend({ stops, knots }: Story, signal: AbortSignal): Promise<void> {
+    const { root } = this.#views;
+    if (!root.querySelector('.post-logs')) return;
+    const isCut = async () => {
+      for (const { at } of [...stops, ...knots]) {
+        signal.throwIfAborted();
+        await this.#layOut(at);
+        if (root.querySelector(LEGEND_BUTTON)) return true;
+      }
+      return false;
+    };
+    const height = this.#element.clientHeight;
+    for (let px = GROWTH.stepPx; px <= GROWTH.mostPx && (await isCut()); px += GROWTH.stepPx)
+      this.#element.setAttribute('height', String(height + px));
   }
 
   /** A figure scrolls a long caption, and takes the further lines of a title from its views. A file is made taller instead. */
