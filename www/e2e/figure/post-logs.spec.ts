@@ -54,7 +54,7 @@ test('on a phone, Logs opens the marks that the legend has no room for', async (
   await expect.poll(() => noop.count()).toBe(1);
 });
 
-test("a reader's moves keep the columns, an overwritten command goes with the next move, and Reset restores the story", async () => {
+test("an overwritten command goes with a reader's next move, and Reset restores the story", async () => {
   const page = await openPost(site, `allow write partition\n${LED}\nwrite x = 1\n> Written.`, 336);
   const struck = () => page.locator('.log-cell .overwritten').allTextContents();
   const widths = () => page.locator('col').evaluateAll((all) => all.map((one) => one.getAttribute('width')));
@@ -67,7 +67,7 @@ test("a reader's moves keep the columns, an overwritten command goes with the ne
   const ofStory = await widths();
   for (const name of ['Partition', 'Write', 'Heal']) await move(name);
   await expect.poll(struck).toEqual(['x=2']);
-  await expect.poll(async () => (await widths()).slice(0, ofStory.length)).toEqual(ofStory);
+  await expect.poll(indexes(page)).toEqual([1, 2, 3, 4]);
   await move('Write');
   await expect.poll(struck).toEqual([]);
   await move('Reset');

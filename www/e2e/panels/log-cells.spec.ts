@@ -85,6 +85,6 @@ test('a playable figure shows the last commands of long logs, and where a shorte
 
 test('a figure that highlights an old entry shows as many entries as fit', async () => {
   const page = await openFigure(LONG_LOGS, { highlight: '#2' });
-  await expect.poll(() => page.locator('[data-at^="1:"] .entry-term').count()).toBeGreaterThan(6);
+  await expect.poll(() => page.locator('[data-at^="1:"] .entry-term').count()).toBeGreaterThan(8);
   await expect.poll(() => page.locator('.log-note').count()).toBe(0);
 });

@@ -89,7 +89,7 @@ function viewsOf(scene: Scene, figure: FigureOptions): Arrangement {
         const beside = row([left, drawSide(rest)], VIEW_GAP);
         // The logs and their key fill the ring's height. Panels and compared runs are arranged by their texts, so they get no key.
         const filled = scene.isPanel || figure.compare ? beside : row([left, drawSide(rest, beside.height)], VIEW_GAP);
-        if (beside.height < top.height) top = filled.height === beside.height ? filled : beside;
+        if (beside.height < top.height) top = filled;
       }
     }
     const below = Object.values(others).flatMap((painters) => painters.map((paint) => paint(room)));

@@ -43,7 +43,7 @@ test('a crowded poster marks each command that it shortens', async () => {
     `servers 1\nelect S1\n${writes(numbered(10).map((one) => `${'balance'.repeat(5)}${one}`))}`,
   );
   const texts = drawPosterLogs(scene, 319, false, 220).marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
-  expect(texts.filter((text) => text.startsWith('balance')).map((text) => text.at(-1))).toEqual(['…']);
+  expect(texts.filter((text) => text.startsWith('balance'))).toEqual([expect.stringMatching(/….*k11=/)]);
 });
 
 test('a crowded poster keeps a highlighted command whole', async () => {

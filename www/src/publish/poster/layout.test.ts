@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { captionCount, POSTS, randomStory } from '../../../testing/figure-stories.js';
 import { sized } from '../../../testing/sized.js';
-import { GAP, INSET, LOW_ROW_PX } from '../../panels/logs/post/plan.js';
+import { cellPxOf, INSET, LOW_ROW_PX } from '../../panels/logs/post/plan.js';
 import { serverPosition } from '../../panels/stage/geometry/geometry.js';
 import { distanceTo, overlap, touches } from '../../panels/stage/labels/placement.js';
 import { measure } from '../../ui/graphics/text.js';
@@ -51,13 +51,18 @@ type Caption = Awaited<ReturnType<typeof captionsOf>>[number][number];
 function logProblems(captions: Caption[]): string[] {
   const known = new Map<string, string>();
   const changes = (what: string, value: string) => {
+    // A story that does not fit whole is fitted to each caption.
+    if (!captions[0]?.ofStory.isWhole) return [];
     const before = known.get(what) ?? value;
     known.set(what, before);
     return before === value ? [] : `${what} changes from ${before} to ${value}`;
   };
   return captions.flatMap(({ layout, logs }) => [
     ...(logs.right > layout.width ? ['the table is too wide'] : []),
-    ...logs.columns.flatMap(({ index, width }) => changes(`column ${index}`, String(width))),
+    ...logs.columns
+      // A snapshot takes free room for a highlighted state.
+      .filter(({ index }) => !logs.rows.some(({ row }) => row.snapshotState && row.log.lastIncludedIndex === index))
+      .flatMap(({ index, width }) => changes(`column ${index}`, String(width))),
     ...logs.rows.flatMap(({ row, cells }) =>
       cells.flatMap(({ cell, width, text, term, struck }) => {
         const texts = [term, text, ...(struck?.isTag ? [] : [struck])].flatMap((one) => one ?? []);
@@ -71,7 +76,7 @@ function logProblems(captions: Caption[]): string[] {
         const insetY = layout.rowPx < LOW_ROW_PX ? 0 : INSET;
         const isInside = ({ x, y, ...size }: (typeof boxes)[number]) =>
           Math.min(x, width - x) - size.width / 2 > INSET - 0.6 &&
-          Math.min(y, layout.rowPx - GAP - y) - size.height / 2 > insetY - 0.1;
+          Math.min(y, cellPxOf(layout) - y) - size.height / 2 > insetY - 0.1;
         const drawn = text?.lines.join('') ?? '';
         const labels = row.labels.get(cell.first) ?? [];
         const isTrue = cell.kind !== 'entry' || !text || labels.includes(drawn) || drawn.includes('…');
@@ -153,7 +158,7 @@ test('a value that a caption names is whole and in view, and the window moves on
       logs.rows.flatMap(({ cells }) => cells.map((cell) => cell.text?.lines.join(''))),
     );
     expect(named.filter((value, i) => !texts[i]?.includes(value))).toEqual([]);
-    expect(captions.map(({ logs }) => logs.columns[0]?.index).slice(0, 5)).toEqual([1, 4, 6, 13, 10]);
+    expect(captions.map(({ logs }) => logs.columns[0]?.index).slice(0, 5)).toEqual([1, 1, 6, 13, 10]);
     expect(captions[4]?.logs.rows[0]?.isCut).toEqual({ before: true, after: true });
   }
 });

@@ -14,28 +14,12 @@ import { contains, isDense, type Span } from '../axis.js';
 import { indexOfCell, type Place, placeAfterKey } from '../keys.js';
 import { LogHistory } from '../log-history.js';
 import { logsKey } from '../read.js';
+import { fitLogs } from './fit.js';
 import { placeLegend } from './legend.js';
-import {
-  firstUpTo,
-  LEGEND_LINE_PX,
-  type LogsLayout,
-  layOutLogs,
-  windowAt,
-  windowFor,
-  windowFrom,
-  withColumns,
-} from './plan.js';
-import { type DrawnLogs, endOfLogs, logsAt } from './step.js';
-import {
-  addEntries,
-  contextAt,
-  readStoryLogs,
-  type StepContext,
-  type StoryColumn,
-  type StoryLogs,
-  standingMarks,
-  wantedIndexes,
-} from './story.js';
+import { needsAt } from './needs.js';
+import { cellPxOf, firstUpTo, LEGEND_LINE_PX, type LogsLayout, layOutLogs, windowFor, windowFrom } from './plan.js';
+import { type DrawnLogs, logsAt } from './step.js';
+import { contextAt, readStoryLogs, type StepContext, type StoryLogs, standingMarks } from './story.js';
 import { legendItem, tableOf } from './table.js';
 
 /** How far the logs are scrolled for each column. */
@@ -104,20 +88,18 @@ class PostLogs implements RunPanel {
     const first = this.#chosen?.first;
     const inputs = [...this.#moment, key, since, history.update(), store.story, this.#size, first, this.#focus];
     if (!this.#shown || !isSame(inputs, this.#shown.inputs)) {
-      const layout = this.#layOut(run, context);
-      const wanted = wantedIndexes(run, context);
-      const end = endOfLogs(layout, wanted);
-      const held = this.#focus && this.#hasFocus() ? [this.#focus.index] : [];
-      const span =
-        first === undefined
-          ? windowAt(layout, store.moves?.count ? Infinity : frame.header.step, [...held, ...wanted], end)
-          : windowFrom(layout, first, end);
+      const ofStory = this.#layOut(run, context);
+      const needs = needsAt(ofStory.story, run, history, context);
+      const { end } = needs;
+      let { layout, span } = fitLogs(ofStory, needs, store.moves?.count ? Infinity : frame.header.step, t);
+      if (first !== undefined) span = windowFrom(layout, first, end);
+      else if (this.#focus && this.#hasFocus()) span = windowFor(layout, [this.#focus.index], span.first, end);
       this.#shown = { inputs, layout, span, end, logs: logsAt(layout, run, history, context, span) };
       this.#draw();
     }
   };
 
-  /** The layout of the author's story. A reader's moves, and steps beyond the story, only add columns to it. */
+  /** The layout of the author's story. */
   #layOut(run: Run, context: StepContext): LogsLayout {
     const { store, root } = this.#context;
     const frame = run.frame();
@@ -142,11 +124,6 @@ class PostLogs implements RunPanel {
     const inputs = [logs, this.#size, rows, showsRoles];
     if (!this.#planned || !isSame(inputs, this.#planned.inputs))
       this.#planned = { inputs, layout: layOutLogs(logs, { ...size, rows, showsRoles }, measure) };
-    const { layout } = this.#planned;
-    if (frame.servers.every(({ lastIndex }) => lastIndex < logs.first || layout.columns.has(lastIndex))) return layout;
-    const added = new Map<number, StoryColumn>();
-    addEntries(added, run, context);
-    this.#planned.layout = withColumns(layout, added);
     return this.#planned.layout;
   }
 
@@ -158,16 +135,16 @@ class PostLogs implements RunPanel {
     const hadFocus = this.#hasFocus();
     root.part.toggle('dense-logs', isDense(logs.state));
     root.style.setProperty('--rows', String(rows));
-    const { items, more } = placeLegend(logs.legend, layout, legendLines);
+    const { items, more, lines, isWhole } = placeLegend(logs.legend, layout, legendLines);
     const toggle = () => this.#showLegend(!this.#showsLegend);
-    const heading = more
+    const heading = !isWhole
       ? html`<button type="button" class="log-heading" aria-expanded=${this.#showsLegend} title=${t.logs.postKey.show} @click=${toggle} @blur=${() => this.#showLegend(false)}>${t.logs.title}</button>`
       : html`<span class="log-heading">${t.logs.title}</span>`;
     const at = ({ x, line }: { x: number; line: number }) => `left: ${x}px; top: ${line * LEGEND_LINE_PX}px`;
     const highlightsCommit = reveals(store.state.highlight, 'commit');
     const travelPx = (firstUpTo(layout, end, end) - story.first) * SCROLL_PX;
     render(
-      html`<div .style=${`--log-row: ${rowPx}px; --legend: ${legendLines * LEGEND_LINE_PX}px`} @pointerleave=${this.#onPointer} @keydown=${this.#onKey} @click=${this.#onClick}>
+      html`<div .style=${`--log-row: ${rowPx}px; --row-gap: ${rowPx - cellPxOf(layout)}px; --legend: ${lines * LEGEND_LINE_PX}px`} @pointerleave=${this.#onPointer} @keydown=${this.#onKey} @click=${this.#onClick}>
         <div class="log-scroller" @scroll=${this.#onScroll}>
           <div .style=${`inline-size: ${width + travelPx}px`}>
             <div class="log-stage" .style=${`inline-size: ${width}px`} @pointermove=${this.#onPointer} @focusin=${this.#onFocus} @focusout=${() => queueMicrotask(() => this.#draw())}>
@@ -176,7 +153,7 @@ class PostLogs implements RunPanel {
           </div>
         </div>
         <p class="log-legend">${items.map((item) => legendItem(item, at(item)))}${more && html`<span class="log-more" aria-hidden="true" title=${t.logs.postKey.show} .style=${at(more)} @mousedown=${(event: Event) => event.preventDefault()} @click=${toggle}>…</span>`}</p>
-        ${more && this.#showsLegend ? html`<p class="whole-legend" @click=${toggle}>${logs.legend.map((item) => legendItem(item))}</p>` : nothing}
+        ${!isWhole && this.#showsLegend ? html`<p class="whole-legend" @click=${toggle}>${logs.legend.map((item) => legendItem(item))}</p>` : nothing}
         ${this.#detail(this.#hover ?? (hadFocus ? this.#focus : null))}
       </div>`,
       root,

@@ -1,10 +1,11 @@
-// Lays out the logs of a post, once for its whole story. The figure, its poster and its pictures all use this layout.
+// Lays out the logs of a post, for its figure, its poster and its pictures. fit.ts adapts the layout to a step.
 
-import { cutTo, type Measure } from '../../../ui/graphics/measure.js';
+import type { Measure } from '../../../ui/graphics/measure.js';
 import { fittedNames } from '../../../ui/graphics/names.js';
 import { wrapped } from '../../../ui/graphics/text.js';
 import type { Span } from '../axis.js';
 import { linesOfLabel } from '../labels.js';
+import { abridged, OMITTED } from './abridge.js';
 import type { StoryColumn, StoryEntry, StoryLogs } from './story.js';
 
 /** The size of terms, struck commands, indexes and the legend. */
@@ -16,6 +17,8 @@ export const LEGEND_LINE_PX = 16;
 export const GAP = 3;
 /** From a cell's edge to its text: the border, and 2 px. */
 export const INSET = 3;
+/** What a column has besides its text. */
+export const PADDING = GAP + 2 * INSET;
 export const LETTER_PX = 13;
 /** The room for the mark of columns that are left out. */
 export const EDGE_PX = 11;
@@ -24,8 +27,12 @@ export const DOT_PX = 19;
 /** In a lower row, nothing fits above a command. */
 export const LOW_ROW_PX = 21;
 
-const MAX_LEGEND_LINES = 3;
-const MIN_ROW_PX = 14;
+/** The legend gives way before the rows get lower than this. */
+export const TIGHT_ROW_PX = 14;
+/** The lines that are kept free for the legend, if the rows can spare them. */
+export const LEGEND_LINES = 3;
+
+const MIN_ROW_PX = 8;
 const MIN_HEAD_PX = 34;
 /** The part of the width that names may take. */
 const MAX_HEAD = 0.3;
@@ -55,8 +62,6 @@ export interface EntryType {
   font: number;
   /** The most lines of a command. */
   lines: number;
-  /** Configurations have their short labels, such as `+S4`. */
-  isShort: boolean;
   /** In a row without room above its command, a struck command is a tag on the cell's edge. Otherwise it is beside its successor. */
   hasTags: boolean;
   /** A line is cut at this width, unless a caption names it. */
@@ -66,13 +71,19 @@ export interface EntryType {
   isTermAbove: boolean;
 }
 
-type Choice = Partial<Pick<EntryType, 'font' | 'lines' | 'isShort' | 'hasTags'>>;
+interface Choice extends Partial<Pick<EntryType, 'font' | 'lines' | 'hasTags'>> {
+  /** The term is above the command even if that leaves no space between them. */
+  isTight?: boolean;
+}
 
 export interface LogsLayout extends EntryType {
   story: StoryLogs;
   measure: Measure;
   width: number;
+  size: LogsSize;
+  choice: Choice;
   rows: number;
+  /** The lines that the rows leave free. */
   legendLines: number;
   head: { px: number; names: readonly string[] };
   /** A role follows its log in words, or precedes the name as a letter. */
@@ -95,29 +106,41 @@ export const leastRowPx = (font: number, lines: number, isTermAbove: boolean): n
 /** A row that has room is this much higher than it must be. */
 export const roomyRowPx = (font: number, lines: number): number => leastRowPx(font, lines, true) + 3;
 
-/** The first type in which the whole story fits. If none does, a figure shows a window of the columns, and a picture wraps them. */
-export function layOutLogs(story: StoryLogs, size: LogsSize, measure: Measure): LogsLayout {
+/** The height of a cell. Low rows are closer together. */
+export const cellPxOf = ({ rowPx }: EntryType): number => rowPx - (rowPx < 17 ? 1 : GAP);
+
+/** The lowest rows have smaller type. */
+export const fontIn = ({ rowPx }: EntryType, size: number): number => Math.min(size, rowPx - 1);
+
+export const rolesPxOf = ({ roles }: StoryLogs, { measure }: Pick<LogsLayout, 'measure'>): number =>
+  Math.ceil(Math.max(0, ...[...roles].map((role) => measure(role, SMALL)))) + 8;
+
+/**
+ * The first type in which the whole story fits, beginning with that of `like`. If none does, a figure shows a window of the
+ * columns, and a picture wraps them.
+ */
+export function layOutLogs(story: StoryLogs, size: LogsSize, measure: Measure, like?: LogsLayout): LogsLayout {
   const { width, height, showsRoles } = size;
   const isPicture = height === Infinity;
   const decidedPx = (!isPicture && WIDTHS.find(([least, most]) => least <= width && width <= most)?.[0]) || width;
   const rows = Math.max(1, story.rows, size.rows ?? 0);
   const rowPxAbove = (legendLines: number) => Math.floor((height - INDEXES_PX - legendLines * LEGEND_LINE_PX) / rows);
-  const tallest = Math.max(MIN_ROW_PX, rowPxAbove(1));
-  const rolesPx = Math.ceil(Math.max(0, ...[...story.roles].map((role) => measure(role, SMALL)))) + 8;
+  const tallest = rowPxAbove(1) >= TIGHT_ROW_PX ? rowPxAbove(1) : Math.max(MIN_ROW_PX, rowPxAbove(0));
+  const rolesPx = rolesPxOf(story, { measure });
   const last = Math.max(story.first, ...story.columns.keys());
 
   function attempt(roles: LogsLayout['roles'], choice: Choice, cuts = false): LogsLayout {
-    const { font = SMALL, lines = 1, isShort = false, hasTags = true } = choice;
+    const { font = SMALL, lines = 1, hasTags = true, isTight = false } = choice;
     const head = headOf(story.names, decidedPx, roles === 'letters', measure);
     const besides = head.px + (roles === 'words' ? rolesPx : 0);
     const roomPx = Math.max(2 * MIN_COLUMN_PX, decidedPx - besides);
-    const isTermAbove = tallest >= leastRowPx(SMALL, lines, true);
+    const isTermAbove = tallest >= leastRowPx(SMALL, lines, true) - (isTight ? 2 : 0);
     // The legend gets further lines before the rows get more than they need.
     const leastPx = Math.max(isTermAbove ? 0 : 24, leastRowPx(font, lines, isTermAbove));
-    const wanted = Math.min(roomyRowPx(font, lines), Math.max(leastPx, rowPxAbove(MAX_LEGEND_LINES)));
+    const wanted = Math.min(roomyRowPx(font, lines), Math.max(leastPx, rowPxAbove(LEGEND_LINES)));
     const rowPx = Math.min(tallest, wanted);
-    const mostPx = !cuts ? Infinity : isPicture ? Math.min(MAX_LINE_PX, roomPx - GAP - 2 * INSET) : roomPx / 2;
-    const type = { font, lines, isShort, hasTags, mostPx, rowPx, isTermAbove };
+    const mostPx = !cuts ? Infinity : isPicture ? Math.min(MAX_LINE_PX, roomPx - PADDING) : roomPx / 2;
+    const type = { font, lines, hasTags, mostPx, rowPx, isTermAbove };
     const needs = [...story.columns]
       .filter(([index]) => index >= story.first)
       .map(([index, column]) => [index, columnPx(index, column, { ...type, measure, story })] as const);
@@ -129,10 +152,8 @@ export function layOutLogs(story: StoryLogs, size: LogsSize, measure: Measure): 
     const widest = isWhole || isPicture ? roomPx : roomPx - EDGE_PX;
     return {
       ...type,
-      ...{ story, measure, width, rows, head, roles, roomPx, isWhole },
-      legendLines: isPicture
-        ? 0
-        : Math.min(MAX_LEGEND_LINES, Math.floor(spareOf(height, rows, rowPx) / LEGEND_LINE_PX)),
+      ...{ story, measure, size, choice, width, rows, head, roles, roomPx, isWhole },
+      legendLines: isPicture ? 0 : Math.max(0, Math.floor((height - INDEXES_PX - rows * rowPx) / LEGEND_LINE_PX)),
       stretch: Math.max(1, (width - besides) / roomPx),
       columns: new Map(needs.map(([index, px]) => [index, Math.min(widest, Math.max(least, px))])),
       leastPx: least,
@@ -143,12 +164,14 @@ export function layOutLogs(story: StoryLogs, size: LogsSize, measure: Measure): 
   const lines = !isPicture && tallest >= leastRowPx(SMALL, 2, false) ? 2 : 1;
   const fitsRows = (font: number) =>
     font === SMALL || tallest >= leastRowPx(font, 1, tallest >= leastRowPx(SMALL, 1, true));
+  const fonts = [13, 12, SMALL].filter((font) => fitsRows(font) && font <= (like?.font ?? font));
+  const tight = [{ isTight: true }, { lines, isTight: true }];
   const types: Choice[] = [
-    ...[13, 12, SMALL].filter(fitsRows).map((font) => ({ font, hasTags: false })),
+    ...(like ? [like.choice] : []),
+    ...fonts.map((font) => ({ font, hasTags: false })),
     {},
     { lines },
-    { isShort: true },
-    { lines, isShort: true },
+    ...tight,
   ];
   const choices: LogsLayout['roles'][] = !showsRoles ? [null] : isPicture ? ['words'] : ['words', 'letters'];
   for (const roles of choices)
@@ -156,11 +179,12 @@ export function layOutLogs(story: StoryLogs, size: LogsSize, measure: Measure): 
       const layout = attempt(roles, type);
       if (layout.isWhole) return layout;
     }
-  return attempt(choices.at(-1) ?? null, { lines: isPicture ? MAX_LINES : lines }, true);
+  const totalPx = ({ columns }: LogsLayout) => [...columns.values()].reduce((sum, px) => sum + px, 0);
+  const crowded = isPicture ? [{ lines: MAX_LINES }] : [{}, { lines }, ...tight];
+  return crowded
+    .map((type) => attempt(choices.at(-1) ?? null, type, true))
+    .reduce((best, layout) => (totalPx(layout) < totalPx(best) ? layout : best));
 }
-
-const spareOf = (height: number, rows: number, rowPx: number): number =>
-  Math.max(LEGEND_LINE_PX, height - INDEXES_PX - rows * rowPx);
 
 function headOf(all: readonly string[], widthPx: number, hasLetters: boolean, measure: Measure): LogsLayout['head'] {
   const besides = 4 + EDGE_PX + (hasLetters ? DOT_PX : 0);
@@ -177,64 +201,67 @@ export const indexText = (index: number, { first, isCompacted }: StoryLogs): str
 /** What a term takes from the line that it shares with other text. */
 export const termPx = (term: number, measure: Measure): number => Math.ceil(measure(String(term), SMALL)) + GAP;
 
-/** An overwritten entry shows its command, or its term if it has none. */
-export const struckLabel = ({ term, labels }: Pick<StoryEntry, 'term' | 'labels'>, { isShort }: EntryType): string =>
-  labels.at(isShort ? -1 : 0) ?? String(term);
+/** What a column has room for: terms, commands with configurations as in `+S4`, whole commands, or struck commands too. */
+export type ColumnForm = 'term' | 'short' | 'command' | 'all';
 
-function columnPx(index: number, { entries, letters }: StoryColumn, writing: Writing): number {
-  const { font, lines, isShort, hasTags, mostPx, rowPx, isTermAbove, measure } = writing;
+export function columnPx(
+  index: number,
+  { entries, letters }: StoryColumn,
+  writing: Writing,
+  form: ColumnForm = 'all',
+): number {
+  const { font, lines, hasTags, mostPx, rowPx, isTermAbove, measure } = writing;
   const all = [...entries.values()];
   const limited = (px: number, { isNamed }: StoryEntry) => Math.ceil(isNamed && lines <= 2 ? px : Math.min(px, mostPx));
   const ownPx = (entry: StoryEntry) => {
-    const label = entry.labels.at(isShort ? -1 : 0);
+    const label = form !== 'term' && entry.labels.at(form === 'short' ? -1 : 0);
     if (!label) return Math.ceil(measure(String(entry.term), font));
     const parts = lines === 2 ? linesOfLabel(label, entry.kind) : [label];
     const px = limited(Math.max(...parts.map((part) => measure(part, font))), entry);
     return isTermAbove ? Math.max(px, termPx(entry.term, measure)) : px + termPx(entry.term, measure);
   };
-  const struckPx = (entry: StoryEntry) => limited(measure(struckLabel(entry, writing), SMALL), entry) + GAP;
+  const struckPx = (entry: StoryEntry) => {
+    const label = entry.labels[0] && form !== 'all' ? OMITTED : (entry.labels[0] ?? String(entry.term));
+    return form === 'term' ? 0 : limited(measure(label, SMALL), entry) + GAP;
+  };
   const lettersPx = letters * LETTER_PX;
   const sidePx = Math.max(0, ...all.filter((one) => one.isOverwritten).map(struckPx)) + lettersPx;
-  const padding = GAP + 2 * INSET;
   const needs = all.map((entry) => {
     if (rowPx < LOW_ROW_PX || !(isTermAbove || hasTags)) return ownPx(entry) + sidePx;
     const upperPx = sidePx + (entry.labels.length > 0 ? termPx(entry.term, measure) : 0) - GAP;
     return Math.max(ownPx(entry) + (isTermAbove ? 0 : lettersPx), upperPx);
   });
-  return Math.max(Math.ceil(measure(indexText(index, writing.story), SMALL)) + 4, Math.max(sidePx, ...needs) + padding);
-}
-
-/** The layout with a column for each new index. A reader's moves change nothing else. */
-export function withColumns(layout: LogsLayout, added: ReadonlyMap<number, StoryColumn>): LogsLayout {
-  const { columns, roomPx, leastPx, story } = layout;
-  const writing = { ...layout, mostPx: roomPx / 2 };
-  const widths = [...added]
-    .filter(([index]) => index >= story.first && !columns.has(index))
-    .map(([index, column]) => [index, Math.max(leastPx, columnPx(index, column, writing))] as const)
-    .map(([index, px]) => [index, Math.min(px, roomPx - EDGE_PX)] as const);
-  return widths.length === 0 ? layout : { ...layout, columns: new Map([...columns, ...widths]) };
+  return Math.max(
+    Math.ceil(measure(indexText(index, writing.story), SMALL)) + 4,
+    Math.max(sidePx, ...needs) + PADDING,
+    MIN_COLUMN_PX,
+  );
 }
 
 /** Before it is stretched. An index that the story has not shown has the usual width. */
 export const widthAt = ({ columns, leastPx, story, measure }: LogsLayout, index: number): number =>
   columns.get(index) ?? Math.max(leastPx, Math.ceil(measure(indexText(index, story), SMALL)) + 16);
 
-/** The lines of an entry's command in `px`. They depend only on the layout and on the entry, so they never change. */
+/** The commands that a shortened one must not be mistaken for. */
+export const commandsOf = ({ story }: LogsLayout): string[] =>
+  [...story.columns.values()].flatMap(({ entries }) => [...entries.values()].flatMap(({ labels }) => labels[0] ?? []));
+
+/** The lines of an entry's command in `px`. There are none if no useful part of it fits. */
 export function linesIn(
   layout: LogsLayout,
   { kind, labels }: Pick<StoryEntry, 'kind' | 'labels'>,
   px: number,
 ): string[] {
-  const { font, lines, isShort, measure } = layout;
-  const fit = (parts: string[]) => parts.every((part) => measure(part, font) <= px);
+  const { font, lines, measure } = layout;
+  const fits = (parts: string[]) => parts.length <= lines && parts.every((part) => measure(part, font) <= px);
   const broken = (label: string) => (lines > 1 ? linesOfLabel(label, kind) : [label]);
-  const usable = isShort ? labels.slice(-1) : labels;
-  const whole = usable.flatMap((label) => [[label], broken(label)]).find(fit);
+  const usable = lines > 2 ? labels.slice(0, 1) : labels;
+  const whole = usable.flatMap((label) => [[label], broken(label)]).find(fits);
   const label = usable.at(-1);
-  if (whole || !label) return whole ?? [];
-  const parts = lines > 2 ? wrapped(label, font, px) : broken(label);
-  const kept = parts.length > lines ? [...parts.slice(0, lines - 1), parts.slice(lines - 1).join(' ')] : parts;
-  return kept.map((part) => cutTo(part, px, font, measure));
+  if (whole || !label || kind === 'noop') return whole ?? [];
+  const linesOf = (text: string) => (lines > 2 ? wrapped(text, font, px) : broken(text));
+  const text = abridged(label, (part) => fits(linesOf(part)), commandsOf(layout));
+  return text === OMITTED ? [] : linesOf(text);
 }
 
 /** How many columns fit, counted from `from` in one direction. `end` is the last index that has anything to draw. */
@@ -252,7 +279,7 @@ function fitting(layout: LogsLayout, from: number, step: 1 | -1, end: number): n
 }
 
 /** The sum of the widths from `first` to `last`, or `Infinity` if these are more than could fit. */
-function widthsOf(layout: LogsLayout, first: number, last: number): number {
+export function widthsOf(layout: LogsLayout, first: number, last: number): number {
   if ((last - first) * MIN_COLUMN_PX > layout.roomPx) return Infinity;
   let px = 0;
   for (let index = first; index <= last; index++) px += widthAt(layout, index);

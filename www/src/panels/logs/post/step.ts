@@ -14,13 +14,16 @@ import {
   type Mark,
   revealedMarks,
 } from '../../../model/logs/log-cells.js';
-import { cutTo } from '../../../ui/graphics/measure.js';
 import type { Span } from '../axis.js';
 import type { LogHistory } from '../log-history.js';
 import { readLogs } from '../read.js';
 import { snapshotForms } from '../snapshots.js';
+import { abridged, OMITTED } from './abridge.js';
 import { type LegendItem, legendOf } from './legend.js';
 import {
+  cellPxOf,
+  commandsOf,
+  fontIn,
   GAP,
   INSET,
   indexText,
@@ -30,7 +33,6 @@ import {
   leastRowPx,
   linesIn,
   SMALL,
-  struckLabel,
   termPx,
   widthAt,
 } from './plan.js';
@@ -60,6 +62,8 @@ export interface DrawnCell {
   term?: CellText;
   /** A command, or what a snapshot holds. */
   text?: CellText;
+  /** The dots that stand for a command without room. */
+  dots?: CellText;
   /** The overwritten entry. If it `isTag`, it lies on the cell's upper edge. */
   struck?: CellText & { width: number; isTag: boolean };
   letters: { mark: Mark; x: number; y: number }[];
@@ -87,9 +91,6 @@ export interface DrawnLogs {
   legend: LegendItem[];
 }
 
-/** The last index that has anything to draw. `wanted` is the result of `wantedIndexes`. */
-export const endOfLogs = ({ story }: LogsLayout, wanted: readonly number[]): number => Math.max(story.first, ...wanted);
-
 export function logsAt(layout: LogsLayout, run: Run, history: LogHistory, context: StepContext, span: Span): DrawnLogs {
   const { t, highlight } = context;
   const { head, story, measure } = layout;
@@ -116,16 +117,24 @@ export function logsAt(layout: LogsLayout, run: Run, history: LogHistory, contex
       return { ...drawCell({ layout, context, state, row, width, roomPx }, cell), x: covered[0]?.x ?? 0 };
     });
     const endsBefore = row.lastIndex > 0 && row.lastIndex < span.first && !cells.some(({ struck }) => struck);
-    const ending = cutTo(t.logs.endsAt(row.lastIndex), layout.roomPx - 8, SMALL, measure);
-    const role = layout.roles === 'words' && cutTo(row.note ?? '', layout.width - rolesX, SMALL, measure);
+    const ending = t.logs.endsAt(row.lastIndex);
+    const endingPx = measure(ending, SMALL);
+    // The note steps aside for letters.
+    let endingX = head.px + 4;
+    for (const { x, width, letters } of cells)
+      if (letters.length > 0 && x + width - letters.length * LETTER_PX < endingX + endingPx + 4)
+        endingX = x + width + 4;
+    const hasEnding = endsBefore && endingX + endingPx <= head.px + layout.roomPx * layout.stretch;
+    const role =
+      layout.roles === 'words' && abridged(row.note ?? '', (text) => measure(text, SMALL) <= layout.width - rolesX);
     return {
       row,
       name: head.names[row.id - 1] ?? '',
       isHighlighted: hasServer(highlight, row.id),
       cells,
-      isCut: { before: span.first > story.first && row.lastIndex > 0 && !endsBefore, after: row.lastIndex > last },
+      isCut: { before: span.first > story.first && row.lastIndex > 0 && !hasEnding, after: row.lastIndex > last },
       notes: [
-        ...(endsBefore ? [{ text: ending, x: head.px + 4, isRole: false }] : []),
+        ...(hasEnding ? [{ text: ending, x: endingX, isRole: false }] : []),
         ...(role ? [{ text: role, x: rolesX, isRole: true }] : []),
       ],
     };
@@ -147,7 +156,8 @@ function drawCell(place: CellPlace, cell: Cell): Omit<DrawnCell, 'x'> {
   const { layout, context, state, row, width, roomPx } = place;
   const { rowPx, font, isTermAbove, measure } = layout;
   const { highlight, given } = context;
-  const height = rowPx - GAP;
+  const height = cellPxOf(layout);
+  const small = fontIn(layout, SMALL);
   const marks = revealedMarks(highlight).filter((mark) => cell.marks.includes(mark));
   const lettersPx = marks.length * LETTER_PX;
   const lettersAt = (y: number) =>
@@ -162,13 +172,18 @@ function drawCell(place: CellPlace, cell: Cell): Omit<DrawnCell, 'x'> {
     bar: cell.marks.includes('commit') ? ('after' as const) : hasBarBefore(row, cell) ? ('before' as const) : null,
   };
   const centred = (lines: string[], size: number) => ({ lines, size, x: (width - lettersPx) / 2, y: height / 2 });
-  if (cell.kind === 'snapshot') return { ...drawn, text: centred(snapshotLines(place, roomPx - lettersPx), SMALL) };
+  if (cell.kind === 'snapshot') return { ...drawn, text: centred(snapshotLines(place, roomPx - lettersPx), small) };
 
   const old = cell.overwritten?.entry;
-  const oldLabel = old && struckLabel({ ...old, labels: labelsInPost(old, cell.overwritten?.labels, given) }, layout);
+  // An overwritten entry shows its command, or its term if it has none.
+  const oldLabels = old ? labelsInPost(old, cell.overwritten?.labels, given) : [];
+  const oldLabel = old && (oldLabels[0] ?? String(old.term));
   const struckIn = (px: number) => {
-    const text = oldLabel && cutTo(oldLabel, px, SMALL, measure);
-    return text ? { lines: [text], size: SMALL, width: Math.ceil(measure(text, SMALL)), isTag: false } : undefined;
+    const fits = (text: string) => measure(text, SMALL) <= px;
+    const text = oldLabel && (oldLabels.find(fits) ?? abridged(oldLabel, fits, commandsOf(layout)));
+    return text && (fits(text) || cell.kind === 'empty')
+      ? { lines: [text], size: small, width: Math.ceil(measure(text, SMALL)), isTag: false }
+      : undefined;
   };
   if (cell.kind === 'empty') {
     const struck = struckIn(roomPx - lettersPx);
@@ -179,18 +194,20 @@ function drawCell(place: CellPlace, cell: Cell): Omit<DrawnCell, 'x'> {
   // has its term in the command's place.
   const { entry } = cell;
   const labels = labelsInPost(entry, row.labels.get(entry.index), given);
-  const cornerPx = labels.length > 0 ? termPx(entry.term, measure) : 0;
+  const ownTermPx = termPx(entry.term, measure);
+  const linesFor = (px: number) => linesIn(layout, { ...entry, labels }, px - (isTermAbove ? 0 : ownTermPx));
+  // In a low row, all share the one line.
+  const command = linesFor(roomPx - (rowPx < LOW_ROW_PX ? lettersPx : 0));
+  const isOmitted = labels.length > 0 && command.length === 0;
+  const cornerPx = command.length > 0 || (isOmitted && isTermAbove) ? ownTermPx : 0;
   const leftPx = isTermAbove ? 0 : cornerPx;
   const widthOf = (lines: string[]) => Math.ceil(Math.max(...lines.map((line) => measure(line, font))));
-  const linesFor = (px: number) => (cornerPx ? linesIn(layout, { ...entry, labels }, px) : [String(entry.term)]);
-  let lines = linesFor(roomPx - leftPx);
-  const freePx = () => roomPx - leftPx - widthOf(lines) - lettersPx;
+  const lines = !cornerPx ? [String(entry.term)] : isOmitted ? [OMITTED] : command;
+  const freePx = roomPx - leftPx - widthOf(lines) - lettersPx;
   const wantedPx = oldLabel ? measure(oldLabel, SMALL) + GAP : 0;
-  const isInline = !isTermAbove && (rowPx < LOW_ROW_PX || wantedPx <= freePx());
-  // In a low row, they share the one line.
-  if (isInline && wantedPx > freePx()) lines = linesFor(roomPx - leftPx - lettersPx - Math.min(wantedPx, roomPx / 2));
-  const struck = struckIn(isInline ? freePx() - GAP : roomPx - cornerPx - lettersPx + (isTermAbove ? 0 : INSET));
-  const areLettersInline = !isTermAbove && (isInline || freePx() >= 0);
+  const isInline = !isTermAbove && (rowPx < LOW_ROW_PX || wantedPx <= freePx);
+  const struck = struckIn(isInline ? freePx - GAP : roomPx - cornerPx - lettersPx + (isTermAbove ? 0 : INSET));
+  const areLettersInline = !isTermAbove && (isInline || freePx >= 0);
   const rightPx = (areLettersInline ? lettersPx : 0) + (isInline && struck ? struck.width + GAP : 0);
   const hasTop = cornerPx > 0 || (!isInline && (struck !== undefined || lettersPx > 0));
   const isTag = !isTermAbove && !isInline;
@@ -199,27 +216,32 @@ function drawCell(place: CellPlace, cell: Cell): Omit<DrawnCell, 'x'> {
   const lowest = Math.max(height / 2, height - INSET - (lines.length * (font + 1) - 1) / 2);
   const y = !hasTop ? height / 2 : isTermAbove ? (height + topY + 1) / 2 : Math.min(lowest, height / 2 + 3);
   const x = Math.min((width + leftPx) / 2, width - INSET - rightPx - widthOf(lines) / 2);
-  const main = { lines, size: font, x: rightPx > 0 ? x : (width + leftPx) / 2, y };
-  const term = { lines: [String(entry.term)], size: SMALL, x: INSET + (cornerPx - GAP) / 2, y: topY };
+  const main = { lines, size: fontIn(layout, font), x: rightPx > 0 ? x : (width + leftPx) / 2, y };
+  const term = { lines: [String(entry.term)], size: small, x: INSET + (cornerPx - GAP) / 2, y: topY };
   const struckX = width - (isTag ? 1 : INSET) - lettersPx - (struck?.width ?? 0) / 2;
   return {
     ...drawn,
-    ...(cornerPx ? { term, text: main } : { term: main }),
+    term: cornerPx ? term : { ...main, y: y - Number(isOmitted) },
+    ...(command.length > 0 && { text: main }),
+    ...(isOmitted && { dots: cornerPx ? main : { ...main, lines: [OMITTED], y: Math.min(y + 3, height - 5.5) } }),
     ...(struck && { struck: { ...struck, x: struckX, y: isTag ? 2 : isInline ? y : topY, isTag } }),
     letters: lettersAt(areLettersInline ? height / 2 : isTag ? 3 : 6),
   };
 }
 
 /** The fullest form that fits. A state that does not fit whole is cut. */
-function snapshotLines({ layout, context, row }: CellPlace, px: number): string[] {
+function snapshotLines({ layout, context, row, state: { rows } }: CellPlace, px: number): string[] {
   const { rowPx, measure } = layout;
   const state = row.snapshotState ?? '';
   const forms = snapshotForms(row.log, state, rowPx >= leastRowPx(SMALL, 2, false), context.t);
-  const cut = (line: string) => cutTo(line, px, SMALL, measure);
-  const isWhole = (lines: string[]) => lines.every((line) => cut(line) === line);
+  const fits = (line: string) => measure(line, SMALL) <= px;
+  const isWhole = (lines: string[]) => lines.every(fits);
   const whole = forms.find(({ lines }) => isWhole(lines));
   if (whole && (whole.hasState || !state)) return whole.lines;
-  const head = `${forms.at(-2)?.lines[0]}: …`;
-  if (state && isWhole([head])) return forms[1]?.lines.map(cut) ?? [];
-  return whole?.lines ?? [cut(`≤${row.log.lastIncludedIndex}`)];
+  const head = forms.at(-2)?.lines[0] ?? '';
+  const withState = (text: string) => (forms[0]?.lines.length === 2 ? [head, text] : [`${head}: ${text}`]);
+  const others = rows.flatMap(({ snapshotState }) => snapshotState || []);
+  const cut = withState(abridged(state, (text) => isWhole(withState(text)), others));
+  if (state && isWhole(cut)) return cut;
+  return whole?.lines ?? [[`≤${row.log.lastIncludedIndex}`].find(fits) ?? OMITTED];
 }

@@ -47,7 +47,7 @@ export interface StoryLogs {
   columns: ReadonlyMap<number, StoryColumn>;
   /** The roles that the rows of a figure without the ring end with. */
   roles: ReadonlySet<string>;
-  /** For each caption, the result of `wantedIndexes`. */
+  /** For each caption, what `subjectsAt` wants. */
   captions: readonly { step: number; wanted: readonly number[] }[];
 }
 
@@ -62,6 +62,8 @@ export interface StepContext {
   since: number | undefined;
   /** A picture says what each snapshot holds, also without a highlight. */
   showsSnapshots?: boolean;
+  /** A picture has a table of the highlighted indexes. */
+  listsIndexes?: boolean;
 }
 
 export function contextAt(story: Story | null, position: Position, highlight: Highlight, t: CoreStrings): StepContext {
@@ -124,7 +126,7 @@ export function readStoryLogs(run: Run, story: Story | null, now: StepContext): 
     const context = contextAt(story, stop, highlightOf(run, stop), t);
     const state = run.at(stop.step);
     read(state, context, [...standing, ...revealedMarks(context.highlight)]);
-    return { step: stop.step, wanted: wantedIndexes(state, context) };
+    return { step: stop.step, wanted: subjectsAt(state, context).wanted };
   });
   if (story) for (const step of stepsShowingAll(run, first, last)) read(run.at(step), plain, []);
   if (captions.length === 0) read(stateAt(story?.rest?.step ?? last), story ? plain : now, standing);
@@ -169,7 +171,7 @@ const truncationsIn = (state: RunState, given: GivenLogs | undefined) =>
     .map(({ step, server, data }) => ({ step, server: Number(server), data }));
 
 /** Adds the latest entries of each log, and the highlighted ones. */
-export function addEntries(columns: Map<number, StoryColumn>, state: RunState, context: StepContext): void {
+function addEntries(columns: Map<number, StoryColumn>, state: RunState, context: StepContext): void {
   const { highlight, caption, given } = context;
   const meant = targetsOf(highlight, 'entries').map(({ first }) => first);
   for (const { id, lastIndex } of state.frame().servers)
@@ -183,13 +185,13 @@ export function addEntries(columns: Map<number, StoryColumn>, state: RunState, c
     }
 }
 
-function columnAt(columns: Map<number, StoryColumn>, index: number): StoryColumn {
+export function columnAt(columns: Map<number, StoryColumn>, index: number): StoryColumn {
   const column = columns.get(index) ?? { entries: new Map(), letters: 0 };
   columns.set(index, column);
   return column;
 }
 
-function addEntry(
+export function addEntry(
   columns: Map<number, StoryColumn>,
   entry: LogEntryView,
   all: readonly string[] | undefined,
@@ -219,11 +221,20 @@ function isNamedIn(caption: string, { kind, text }: LogEntryView): boolean {
   return parts.some((after, i) => i > 0 && !/^\w/.test(after) && !/\w$/.test(parts[i - 1] ?? ''));
 }
 
-/**
- * The indexes that should be in view, the most important first: highlighted entries, conflicting and overwritten entries, values
- * that the caption names, the newest entry, and the ends of shorter logs.
- */
-export function wantedIndexes(state: RunState, { highlight, caption, given, since = -1 }: StepContext): number[] {
+/** The indexes that a step is about. */
+export interface Subjects {
+  highlighted: number[];
+  /** Those of highlighted snapshots and variables, such as matchIndex. */
+  marked: number[];
+  /** The caption names their commands. */
+  named: number[];
+  conflicting: number[];
+  overwritten: number[];
+  /** All of these, then the newest entry and the ends of shorter logs. The most important is first. */
+  wanted: number[];
+}
+
+export function subjectsAt(state: RunState, { highlight, caption, given, since = -1 }: StepContext): Subjects {
   const frame = state.frame();
   const servers = drawnServers(frame, readMembership(state));
   const reference = newestServer(frame.servers)?.id ?? 1;
@@ -255,16 +266,14 @@ export function wantedIndexes(state: RunState, { highlight, caption, given, sinc
     )
     .map(({ data }) => data);
   const end = Math.max(...ends, ...overwritten.map(({ last }) => last));
-  const descending = (indexes: number[]) => indexes.sort((a, b) => b - a);
-  return [
-    ...new Set([
-      ...highlighted.filter((index) => index <= end + 1),
-      ...descending([...snapshots, ...marked]),
-      ...conflicting.sort((a, b) => a - b),
-      ...overwritten.map(({ first }) => first),
-      ...descending(named),
-      ...ends,
-      end,
-    ]),
-  ].filter((index) => index > 0);
+  const distinct = (indexes: number[]) => [...new Set(indexes)].filter((index) => index > 0);
+  const descending = (indexes: number[]) => distinct(indexes).sort((a, b) => b - a);
+  const subjects = {
+    highlighted: distinct(highlighted).filter((index) => index <= end + 1),
+    marked: descending([...snapshots, ...marked]),
+    named: descending(named),
+    conflicting: descending(conflicting).reverse(),
+    overwritten: distinct(overwritten.map(({ first }) => first)),
+  };
+  return { ...subjects, wanted: distinct([...Object.values(subjects).flat(), ...ends, end]) };
 }

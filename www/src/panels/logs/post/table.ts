@@ -61,7 +61,7 @@ function cellOf(
   drawn: DrawnCell,
 ): TemplateResult {
   const { row, cells, notes } = drawnRow;
-  const { cell, term, text, struck, letters, bar } = drawn;
+  const { cell, term, text, dots, struck, letters, bar } = drawn;
   const isStop = stop.server === row.id && cell.first <= stop.index && stop.index <= cell.last;
   const name = [t.logs.cell(cell, logs.state.reference), cell.kind === 'snapshot' && row.snapshotState];
   const was = cell.overwritten?.was;
@@ -71,7 +71,7 @@ function cellOf(
       >${term && html`<span class="entry-term" .style=${styleOf(term)}>${term.lines}</span>`} ${
         text &&
         html`<span class="entry-text" .style=${styleOf(text)}>${drawn.isDestroyed ? struckText(text.lines.join('')) : text.lines.map((line, i) => (i > 0 ? html`<br />${line}` : line))}</span>`
-      }</span>${
+      }${dots && html`<span class="entry-dots" .style=${styleOf(dots)}>${dots.lines}</span>`}</span>${
         struck &&
         html`<span class="overwritten${was === 'uncommitted' ? '' : ' alarming'}${struck.isTag ? ' tag' : ''}" data-was=${was} aria-hidden="true" .style=${styleOf(struck)}>${struckText(struck.lines.join(''))}</span>`
       }${letters.map(({ mark, x, y }) => html`<b class="log-mark ${mark}" aria-hidden="true" .style=${`left: ${x}px; top: ${y}px`}>${LETTER[mark]}</b>`)}${
@@ -102,6 +102,8 @@ function sampleOf({ key, term }: LegendItem): TemplateResult | typeof nothing {
   switch (key) {
     case 'safe':
     case 'joint':
+    case 'change':
+    case 'omitted':
     case 'noop':
       return nothing;
     case 'term':

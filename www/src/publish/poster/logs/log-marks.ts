@@ -5,6 +5,7 @@ import { LETTER, type Mark as LogMark, roleLetter } from '../../../model/logs/lo
 import { struckParts } from '../../../panels/logs/labels.js';
 import { type LegendItem, type PlacedLegend, SAMPLE_GAP, STRUCK_SAMPLE } from '../../../panels/logs/post/legend.js';
 import {
+  cellPxOf,
   DOT_PX,
   GAP,
   INDEXES_PX,
@@ -55,7 +56,7 @@ export function drawTable(scene: Scene, layout: LogsLayout, logs: DrawnLogs, has
 
 function drawRow({ t, highlight, room }: Scene, layout: LogsLayout, { right }: DrawnLogs, drawn: DrawnRow): Mark[] {
   const { row, name, cells, isCut, notes } = drawn;
-  const height = layout.rowPx - GAP;
+  const height = cellPxOf(layout);
   const y = height / 2;
   const colour = LIGHT[row.look === 'preCandidate' ? 'precandidate' : row.look];
   const isHollow = row.badge !== undefined || row.look === 'crashed' || row.look === 'preCandidate';
@@ -84,13 +85,14 @@ function drawRow({ t, highlight, room }: Scene, layout: LogsLayout, { right }: D
 }
 
 function drawCell(drawn: DrawnCell, height: number): Mark[] {
-  const { cell, width, term, text, struck, letters } = drawn;
+  const { cell, width, term, text, dots, struck, letters } = drawn;
   const area = { x: 0, y: 0, width, height };
   const look = lookOf(drawn);
   return [
     ...(look ? [outlined(area, 4, { ...look, ...((drawn.isHighlighted || drawn.isSafe) && MARKED) })] : []),
     ...(cell.kind === 'entry' && cell.conflict && !drawn.isDestroyed ? [hatching(area)] : []),
     ...(term ? drawText(term) : []),
+    ...(dots ? drawText(dots) : []),
     ...(!text ? [] : drawn.isDestroyed ? drawStruck(text, false) : drawText(text)),
     ...(struck ? drawStruck(struck, cell.overwritten?.was !== 'uncommitted', struck.isTag) : []),
     ...letters.flatMap(({ mark, x, y }) => drawLetter(mark, x, y)),
@@ -98,7 +100,7 @@ function drawCell(drawn: DrawnCell, height: number): Mark[] {
 }
 
 function lookOf({ cell, struck, isDestroyed }: DrawnCell): Look | undefined {
-  if (cell.kind === 'empty') return struck && VACATED;
+  if (cell.kind === 'empty') return struck && { ...VACATED, stroke: tintOf(0).stroke };
   if (cell.kind === 'snapshot') return { ...tintOf(0), stroke: LIGHT.line };
   if (isDestroyed) return VACATED;
   return {
@@ -145,7 +147,7 @@ function drawLetter(mark: LogMark, x: number, y: number): Mark[] {
   ];
 }
 
-export function drawLegend({ items, more }: PlacedLegend): Mark[] {
+export function drawLegend({ items, more }: Pick<PlacedLegend, 'items' | 'more'>): Mark[] {
   const start = { ...QUIET, anchor: 'start' } as const;
   return [
     ...items.flatMap((item) => {
@@ -162,6 +164,8 @@ function sampleOf({ key, term, samplePx }: LegendItem): Mark[] {
   switch (key) {
     case 'safe':
     case 'joint':
+    case 'change':
+    case 'omitted':
     case 'noop':
       return [];
     case 'term':

@@ -5,7 +5,8 @@ import type { LogWindow } from '../../../model/index.js';
 import { isGivenEntry } from '../../../model/logs/given-logs.js';
 import { describeEntry } from '../../../panels/logs/labels.js';
 import type { LogHistory } from '../../../panels/logs/log-history.js';
-import { fitted } from '../../../ui/graphics/letters.js';
+import { abridged } from '../../../panels/logs/post/abridge.js';
+import { widthOf } from '../../../ui/graphics/letters.js';
 import { languageIn } from '../../../util/language.js';
 import { describeOverwritten, sentences } from '../alternative.js';
 import { type Block, chip, paragraph } from '../blocks.js';
@@ -57,7 +58,7 @@ export function overwrittenNotes(
         return {
           key: `${index} ${entry.term}`,
           server: log.server,
-          entry: { ...entry, text: fitted(command, 12, width / 2) },
+          entry: { ...entry, text: abridged(command, (text) => widthOf(text, 12) <= width / 2) },
           was,
         };
       }),

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { placeLegend } from '../../../panels/logs/post/legend.js';
 import { record } from '../../markdown/recorder.js';
-import { stillAt } from '../../picture/picture.js';
+import { pictureOf, stillAt } from '../../picture/picture.js';
 import type { Block } from '../blocks.js';
 import type { Scene } from '../view.js';
 import { drawLogs, drawPosterLogs, figureLogs } from './logs.js';
@@ -18,19 +18,13 @@ const LONG = `${LED}\n${writes(12)}`;
 const DIVERGED = `${LED}\nisolate S1\nwrite y = 1 to S1\nelect S2`;
 
 test.for([
-  ['13 px', `${LED}\n${writes(3)}`, 220, { font: 13, lines: 1, isShort: false, isWhole: true }],
-  ['11 px', `${LED}\n${writes(7)}`, 220, { font: 11, lines: 1, isShort: false, isWhole: true }],
-  [
-    'two lines',
-    `${LED}\n${writes(3, 'balance').replaceAll('= ', '= 100')}`,
-    220,
-    { lines: 2, isShort: false, isWhole: true },
-  ],
-  ['short labels', `${LED}\nadd S4\nadd S5\nwrite x = 1`, 220, { isShort: true, isWhole: true }],
-  ['a window', LONG, 220, { font: 11, isShort: false, isWhole: false }],
+  ['13 px', `${LED}\n${writes(3)}`, 220, { font: 13, lines: 1, isWhole: true }],
+  ['11 px', `${LED}\n${writes(7)}`, 220, { font: 11, lines: 1, isWhole: true }],
+  ['two lines', `${LED}\n${writes(3, 'balance').replaceAll('= ', '= 100')}`, 220, { lines: 2, isWhole: true }],
+  ['a window', LONG, 220, { font: 11, isWhole: false }],
   ['one line in low rows', `${LED}\n${writes(4, 'balance')}`, 108, { lines: 1, isTermAbove: false, isWhole: false }],
 ] as const)('a story gets the first type that fits it: %s', async ([, text, height, type]) => {
-  expect((await logsOf(text, height)).layout).toMatchObject(type);
+  expect((await logsOf(text, height)).ofStory).toMatchObject(type);
 });
 
 test.for([
@@ -46,7 +40,7 @@ test.for([
 
 test('an entry that is compacted between two captions has its column', async () => {
   const snapshots = 'wait 200ms\nsnapshot S1\nsnapshot S2\nsnapshot S3';
-  const { layout } = await logsOf(`${LED}\n> Led.\nwrite a-long-key = 1\n${snapshots}`);
+  const { ofStory: layout } = await logsOf(`${LED}\n> Led.\nwrite a-long-key = 1\n${snapshots}`);
   expect([...(layout.story.columns.get(2)?.entries.keys() ?? [])]).toEqual(['1 a-long-key=1']);
 });
 
@@ -82,4 +76,49 @@ test('a legend that leaves out an item says so', async () => {
 test('a picture has the heading at any width, and keeps every column', async () => {
   const scene = await sceneOf(LONG);
   for (const width of [240, 648]) expect(textsOf(drawLogs(scene, width, false)).slice(0, 2)).toEqual(['Logs', '1']);
+});
+
+const legendOf = async (text: string) => (await logsOf(text)).logs.legend.map((item) => item.text);
+
+test('the legend explains the short forms of configurations, and a picture has the long ones', async () => {
+  const text = `${LED}\nchange S1 S4 S5\n${writes(3)}`;
+  await expect(legendOf(text)).resolves.toEqual(
+    expect.arrayContaining(['joint: both voter sets', expect.stringMatching(/^\+(S\d): learner \1$/)]),
+  );
+  expect(textsOf(drawLogs(await sceneOf(text), 319, false))).toEqual(
+    expect.arrayContaining(['learner S4', 'C_old,new']),
+  );
+});
+
+test('a poster has each highlighted index in its cell, or else in the legend', async () => {
+  const behind = (count: number) =>
+    `${LED}\nwrite y = 1\nwait 200ms\ncrash S3\n${writes(count, 'stock')}\nhighlight progress`;
+  const { rows } = (await logsOf(behind(9))).logs;
+  const matched = rows.map(({ cells }) => cells.find(({ letters }) => letters.some(({ mark }) => mark === 'match')));
+  expect(matched.map((drawn) => drawn?.cell.last)).toEqual([undefined, 11, 2]);
+  const poster = drawPosterLogs(await sceneOf(behind(20)), 314, false, 108);
+  expect(textsOf(poster)).toContain('matchIndex (S3: 2)');
+});
+
+test('a picture has its whole legend beside a ring that leaves room for less', async () => {
+  const svg = pictureOf(await record(`${DIVERGED.replace('3', '7')}\n> Look.`), { language: 'en' });
+  const texts = textsOf(drawLogs(await sceneOf(DIVERGED), 319, false, 135));
+  for (const text of await legendOf(DIVERGED)) {
+    expect(texts).toContain(text);
+    expect(svg).toContain(text);
+  }
+});
+
+test('long values that differ in the middle look different, in a poster of nine servers and in a picture', async () => {
+  const half = 'w'.repeat(100);
+  const scene = await sceneOf(`servers 9\nelect S1\nwrite k = ${half}1000${half}\nwrite k = ${half}1001${half}`);
+  for (const block of [drawPosterLogs(scene, 314, false, 224), drawLogs(scene, 314, false)])
+    expect(textsOf(block).join('')).toMatch(/k=[w…]+1000w*….*k=[w…]+1001w*…/);
+});
+
+test('every entry of a short log is in view, with its whole command or with dots', async () => {
+  const { logs } = await logsOf(`${LED}\n${writes(6, 'balance')}`, 108);
+  const texts = logs.rows[0]?.cells.map(({ text, dots }) => (text ?? dots)?.lines.join(''));
+  expect(texts).toEqual(['…', '…', '…', '…', '…', 'balance=4', 'balance=5']);
+  expect(logs.legend.map(({ text }) => text)).toContain('… command not shown');
 });

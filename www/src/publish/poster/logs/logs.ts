@@ -4,28 +4,31 @@ import { targetsOf } from '../../../model/figure/highlight.js';
 import type { Story } from '../../../model/figure/story.js';
 import type { Span } from '../../../panels/logs/axis.js';
 import { LogHistory } from '../../../panels/logs/log-history.js';
+import { fitLogs } from '../../../panels/logs/post/fit.js';
 import { type LegendItem, placeLegend } from '../../../panels/logs/post/legend.js';
+import { needsAt } from '../../../panels/logs/post/needs.js';
 import {
   GAP,
   INDEXES_PX,
   INSET,
   LEGEND_LINE_PX,
+  LEGEND_LINES,
   type LogsLayout,
   layOutLogs,
   linesIn,
   roomyRowPx,
   SMALL,
+  TIGHT_ROW_PX,
   widthAt,
-  windowAt,
 } from '../../../panels/logs/post/plan.js';
-import { type DrawnLogs, endOfLogs, logsAt } from '../../../panels/logs/post/step.js';
+import { type DrawnLogs, logsAt } from '../../../panels/logs/post/step.js';
 import {
   contextAt,
   readStoryLogs,
   type StepContext,
   type StoryLogs,
   standingMarks,
-  wantedIndexes,
+  subjectsAt,
 } from '../../../panels/logs/post/story.js';
 import { snapshotForms } from '../../../panels/logs/snapshots.js';
 import { measure } from '../../../ui/graphics/text.js';
@@ -67,19 +70,21 @@ function storyLogsOf(scene: Scene): StoryLogs {
 export function figureLogs(scene: Scene, width: number, height: number, showsRoles: boolean) {
   const { run, room } = scene;
   const context = contextOf(scene);
-  const layout = layOutLogs(storyLogsOf(scene), { width, height, showsRoles, rows: room?.rows ?? 0 }, measure);
-  const wanted = wantedIndexes(run, context);
-  const span = windowAt(layout, run.frame().header.step, wanted, endOfLogs(layout, wanted));
-  return { layout, logs: logsAt(layout, run, historyOf(scene), context, span) };
+  const [story, history] = [storyLogsOf(scene), historyOf(scene)];
+  const ofStory = layOutLogs(story, { width, height, showsRoles, rows: room?.rows ?? 0 }, measure);
+  const { layout, span } = fitLogs(ofStory, needsAt(story, run, history, context), run.frame().header.step, scene.t);
+  return { ofStory, layout, logs: logsAt(layout, run, history, context, span) };
 }
 
 export function drawPosterLogs(scene: Scene, width: number, showsRoles: boolean, height: number): LogsBlock {
-  const { layout, logs } = figureLogs(scene, width, height, showsRoles);
+  // If a drawing leaves less, the whole view is scaled down.
+  const leastPx = INDEXES_PX + storyLogsOf(scene).rows * TIGHT_ROW_PX + LEGEND_LINE_PX;
+  const { layout, logs } = figureLogs(scene, width, Math.max(height, leastPx), showsRoles);
   const { rows, rowPx, legendLines } = layout;
   const tablePx = INDEXES_PX + rows * rowPx;
-  const legend = drawLegend(placeLegend(logs.legend, layout, legendLines));
-  const marks = [...drawTable(scene, layout, logs, true), ...moved(legend, 0, tablePx)];
-  const whole = tablePx + legendLines * LEGEND_LINE_PX;
+  const legend = placeLegend(logs.legend, layout, legendLines);
+  const marks = [...drawTable(scene, layout, logs, true), ...moved(drawLegend(legend), 0, tablePx)];
+  const whole = tablePx + legend.lines * LEGEND_LINE_PX;
   return {
     width,
     height: Math.max(height, whole),
@@ -90,8 +95,8 @@ export function drawPosterLogs(scene: Scene, width: number, showsRoles: boolean,
 }
 
 /**
- * Every entry has its command. Of longer logs, a picture shows the highlighted entries, or else the end. Its legend takes what
- * the logs leave of `height`.
+ * Every entry has its command. Of longer logs, a picture shows the highlighted entries, or else the end. With a `height` to fill,
+ * it has its whole legend, and grows if that needs more.
  */
 export function drawLogs(whole: Scene, width: number, showsRoles: boolean, height = 0): LogsBlock {
   // The table of indexes below the logs stands for their letters.
@@ -101,7 +106,7 @@ export function drawLogs(whole: Scene, width: number, showsRoles: boolean, heigh
   const scene = { ...whole, highlight };
   const { run, t } = scene;
   const history = historyOf(scene);
-  const context = { ...contextOf(scene), showsSnapshots: true };
+  const context = { ...contextOf(scene), showsSnapshots: true, listsIndexes: true };
   const { layout, first, last, omitted } = pictureLayout(scene, context, width, showsRoles);
   const spans = bandsOf(layout, first, last);
   const bands = spans.map((span, i) => {
@@ -148,12 +153,10 @@ export function drawLogs(whole: Scene, width: number, showsRoles: boolean, heigh
     ...overwrittenNotes(scene, history, windows, last, width),
   ];
   const key = [...new Map(bands.flatMap((band) => band.logs.legend.map((item) => [item.key, item] as const))).values()];
-  const lines = Math.max(0, Math.min(3, Math.floor((height - column([grid, ...notes], 6).height) / LEGEND_LINE_PX)));
-  const { items } = placeLegend(
-    key.filter((item) => item.key !== 'safe'),
-    layout,
-    lines,
-  );
+  const explained = height > 0 ? key.filter((item) => item.key !== 'safe') : [];
+  const { items } = placeLegend(explained, layout, Infinity);
+  const free = Math.floor((height - column([grid, ...notes], 6).height) / LEGEND_LINE_PX);
+  const lines = Math.max(0, Math.min(LEGEND_LINES, free), ...items.map(({ line }) => line + 1));
   const legend = { width, height: lines * LEGEND_LINE_PX, marks: drawLegend({ items, more: null }), alternative: '' };
   return { ...column([{ ...column([grid, legend], 0, 0), alternative: describeLogs(scene) }, ...notes], 6), key };
 }
@@ -167,7 +170,7 @@ function pictureLayout(scene: Scene, context: StepContext, width: number, showsR
   const lastIndex = Math.max(...servers.map((server) => server.lastIndex));
   const count = MAX_INDEXES + Number(now.first > 1);
   const meant = targetsOf(highlight, 'entries').map(({ first }) => first - 1);
-  const wanted = wantedIndexes(run, context);
+  const { wanted } = subjectsAt(run, context);
   const end = Math.min(longest, Math.max(now.first, lastIndex, ...wanted));
   const first = Math.max(now.first, Math.min(end - count + 1, ...meant));
   const last = Math.min(end, first + count - 1);
@@ -182,7 +185,7 @@ function pictureLayout(scene: Scene, context: StepContext, width: number, showsR
   };
   const hasSnapshot = servers.some(({ lastIncludedIndex }) => lastIncludedIndex > 0);
   const ofStory = scene.story && !isPanel && !showsRoles && !hasSnapshot ? layOut(storyLogsOf(scene)) : undefined;
-  if (ofStory?.isWhole && !ofStory.isShort) return { layout: ofStory, first, last, omitted };
+  if (ofStory?.isWhole) return { layout: ofStory, first, last, omitted };
   const columns = new Map([...now.columns].filter(([index]) => first <= index && index <= last));
   const layout = layOut({ ...now, columns, first, isCompacted: now.isCompacted && now.first === first });
   return { layout: hasSnapshot ? withSnapshots(layout, scene, context) : layout, first, last, omitted };
