@@ -67,9 +67,11 @@ const collisions = (page: Page) =>
 test.for(CASES)('$name at $width px: nothing moves, and no label touches anything', async ({ story, width }) => {
   const page = await openPost(site, textOf(story), width);
   const last = story.split('>').length - 1;
+  // Configurations have their words while those fit, so their columns narrow as the log grows.
+  const indexes = story === STORIES.joint ? '' : ', .log-view .index';
   // The text of a row's head begins with the role.
   const places = async () =>
-    (await centres(page, ':is(.ring .name, .log-view .index, .who-button)')).map((one) => ({
+    (await centres(page, `:is(.ring .name, .who-button${indexes})`)).map((one) => ({
       ...one,
       text: one.text.split(' ').at(-1),
     }));

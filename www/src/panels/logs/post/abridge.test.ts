@@ -8,6 +8,7 @@ test.for([
   ['balance=1000500', 12, 'balance=…'],
   ['price=19.99 EUR', 10, 'price=…'],
   ['1000500', 6, '…'],
+  ['balance=-1000', 10, 'balance=…'],
   ['owner=alexandra', 10, 'owner=ale…'],
 ] as const)('%s in %i characters is %s', ([text, length, expected]) => {
   expect(abridged(text, within(length))).toBe(expected);

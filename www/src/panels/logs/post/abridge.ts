@@ -8,7 +8,7 @@ const CONTEXTS = [6, 2, 0];
 const MIN_START = 2;
 
 /** A number is one token, so it is whole or absent. */
-const tokensOf = (text: string): string[] => text.match(/\d+(?:[.,_]\d+)*|./gsu) ?? [];
+const tokensOf = (text: string): string[] => text.match(/-?\d+(?:[.,_]\d+)*|./gsu) ?? [];
 
 /** As much of the start of a text as fits, and each place where it first differs from one of `others`. Otherwise only "…". */
 export function abridged(text: string, fits: (text: string) => boolean, others: readonly string[] = []): string {

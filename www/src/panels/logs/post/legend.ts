@@ -118,8 +118,6 @@ function outOfView(rows: readonly DrawnRow[], mark: Mark): string {
 }
 
 export interface PlacedLegend {
-  /** The lines that it takes. It keeps some free, so that the rows hold still. */
-  lines: number;
   isWhole: boolean;
   items: (LegendItem & { x: number; line: number })[];
   /** Where "…" stands, if items are left out. */
@@ -147,7 +145,7 @@ export function placeLegend(legend: readonly LegendItem[], layout: LogsLayout, l
     return {
       items,
       isWhole,
-      lines: Math.min(lines, Math.max(LEGEND_LINES, line + 1)),
+
       more: isWhole || lines === 0 ? null : { x: x - gap / 2, line },
     };
   }

@@ -17,7 +17,16 @@ import { logsKey } from '../read.js';
 import { fitLogs } from './fit.js';
 import { placeLegend } from './legend.js';
 import { needsAt } from './needs.js';
-import { cellPxOf, firstUpTo, LEGEND_LINE_PX, type LogsLayout, layOutLogs, windowFor, windowFrom } from './plan.js';
+import {
+  cellPxOf,
+  firstUpTo,
+  LEGEND_LINE_PX,
+  LEGEND_LINES,
+  type LogsLayout,
+  layOutLogs,
+  windowFor,
+  windowFrom,
+} from './plan.js';
 import { type DrawnLogs, logsAt } from './step.js';
 import { contextAt, readStoryLogs, type StepContext, type StoryLogs, standingMarks } from './story.js';
 import { legendItem, tableOf } from './table.js';
@@ -135,7 +144,7 @@ class PostLogs implements RunPanel {
     const hadFocus = this.#hasFocus();
     root.part.toggle('dense-logs', isDense(logs.state));
     root.style.setProperty('--rows', String(rows));
-    const { items, more, lines, isWhole } = placeLegend(logs.legend, layout, legendLines);
+    const { items, more, isWhole } = placeLegend(logs.legend, layout, legendLines);
     const toggle = () => this.#showLegend(!this.#showsLegend);
     const heading = !isWhole
       ? html`<button type="button" class="log-heading" aria-expanded=${this.#showsLegend} title=${t.logs.postKey.show} @click=${toggle} @blur=${() => this.#showLegend(false)}>${t.logs.title}</button>`
@@ -144,7 +153,7 @@ class PostLogs implements RunPanel {
     const highlightsCommit = reveals(store.state.highlight, 'commit');
     const travelPx = (firstUpTo(layout, end, end) - story.first) * SCROLL_PX;
     render(
-      html`<div .style=${`--log-row: ${rowPx}px; --row-gap: ${rowPx - cellPxOf(layout)}px; --legend: ${lines * LEGEND_LINE_PX}px`} @pointerleave=${this.#onPointer} @keydown=${this.#onKey} @click=${this.#onClick}>
+      html`<div .style=${`--log-row: ${rowPx}px; --row-gap: ${rowPx - cellPxOf(layout)}px; --legend: ${Math.min(legendLines, LEGEND_LINES) * LEGEND_LINE_PX}px`} @pointerleave=${this.#onPointer} @keydown=${this.#onKey} @click=${this.#onClick}>
         <div class="log-scroller" @scroll=${this.#onScroll}>
           <div .style=${`inline-size: ${width + travelPx}px`}>
             <div class="log-stage" .style=${`inline-size: ${width}px`} @pointermove=${this.#onPointer} @focusin=${this.#onFocus} @focusout=${() => queueMicrotask(() => this.#draw())}>

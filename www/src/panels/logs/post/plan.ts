@@ -83,7 +83,7 @@ export interface LogsLayout extends EntryType {
   size: LogsSize;
   choice: Choice;
   rows: number;
-  /** The lines that the rows leave free. */
+  /** The free lines below the rows, which are centered together with up to `LEGEND_LINES` of them. */
   legendLines: number;
   head: { px: number; names: readonly string[] };
   /** A role follows its log in words, or precedes the name as a letter. */
@@ -149,11 +149,12 @@ export function layOutLogs(story: StoryLogs, size: LogsSize, measure: Measure, l
     const isWhole = total(MIN_COLUMN_PX) <= roomPx;
     let least = isWhole ? Math.max(48, Math.min(72, Math.floor(roomPx / 6))) : MIN_COLUMN_PX + 4;
     while (isWhole && total(least) > roomPx) least--;
+    const freeLines = isPicture ? 0 : Math.max(0, Math.floor((height - INDEXES_PX - rows * rowPx) / LEGEND_LINE_PX));
     const widest = isWhole || isPicture ? roomPx : roomPx - EDGE_PX;
     return {
       ...type,
       ...{ story, measure, size, choice, width, rows, head, roles, roomPx, isWhole },
-      legendLines: isPicture ? 0 : Math.max(0, Math.floor((height - INDEXES_PX - rows * rowPx) / LEGEND_LINE_PX)),
+      legendLines: Math.min(freeLines, Math.floor((freeLines + LEGEND_LINES) / 2)),
       stretch: Math.max(1, (width - besides) / roomPx),
       columns: new Map(needs.map(([index, px]) => [index, Math.min(widest, Math.max(least, px))])),
       leastPx: least,

@@ -84,7 +84,7 @@ export function drawPosterLogs(scene: Scene, width: number, showsRoles: boolean,
   const tablePx = INDEXES_PX + rows * rowPx;
   const legend = placeLegend(logs.legend, layout, legendLines);
   const marks = [...drawTable(scene, layout, logs, true), ...moved(drawLegend(legend), 0, tablePx)];
-  const whole = tablePx + legend.lines * LEGEND_LINE_PX;
+  const whole = tablePx + Math.min(legendLines, LEGEND_LINES) * LEGEND_LINE_PX;
   return {
     width,
     height: Math.max(height, whole),
