@@ -89,7 +89,7 @@ test('crowded logs keep a highlighted command whole, and mark each one that they
   const writes = Array.from({ length: 8 }, (_, i) => `write balance = 10${i}`).join('; ');
   const { figure, count } = await open(`servers 5; elect S1; ${writes}; highlight S2#4; > Look.`, undefined, 360);
   await expect.poll(() => figure.locator('.highlighted .entry-text').allTextContents()).toEqual(['balance=102']);
-  await expect.poll(count('.entry:not(.blank, .omits, :has(.entry-text))')).toBe(0);
+  await expect.poll(count('.entry:not(.blank, :has(.entry-text, .entry-dots))')).toBe(0);
   const texts = await figure.locator('.entry-text').allTextContents();
   expect(texts.filter((text) => !/^(no-op|balance=10\d|.+…)$/.test(text))).toEqual([]);
 });
