@@ -3,7 +3,6 @@
 // A poster remembers a tap without JavaScript: each server has a circle with `tabindex="-1"`, and a style shows its `:focus`.
 // The element reads the tap from there, and carries it out when the run is shown.
 
-import { type AllowWord, checkAllow, parseAllow } from '../../model/figure/allow.js';
 import { scriptIn } from '../../model/figure/script-in-place.js';
 import { mountMoveCaption } from '../../panels/figure/move-caption.js';
 import { mountMoves } from '../../panels/figure/moves.js';
@@ -22,7 +21,7 @@ function playableLook(look: Look, store: Store, element: Element): Look {
   const attribute = (name: string) => element.getAttribute(name);
   store.moves ??= new ReaderMoves(store, attribute, () => scriptIn(element) ?? '');
   const { moves, t } = store;
-  const allowed = readAllowedMoves(attribute);
+  const { allowed } = moves;
   if (allowed.length === 0) return look;
   const takesTaps = allowed.includes('crash');
   return {
@@ -38,15 +37,4 @@ function playableLook(look: Look, store: Store, element: Element): Look {
       return name === 'stage' && takesTaps ? mountPlayableRing({ ...context, t }, moves) : look.mount(name, context);
     },
   };
-}
-
-function readAllowedMoves(attribute: (name: string) => string | null): AllowWord[] {
-  const value = attribute('allow');
-  try {
-    checkAllow(attribute);
-    return value === null ? [] : parseAllow(value);
-  } catch {
-    // `ReaderMoves.check` reports the error, which is then shown instead of the run.
-    return [];
-  }
 }

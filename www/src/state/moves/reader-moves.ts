@@ -4,11 +4,13 @@
 import { signal } from '@preact/signals-core';
 import { completeEngine } from '../../engine/loading/module.js';
 import type { Run } from '../../engine/run.js';
-import { checkAllow, parseAllow } from '../../model/figure/allow.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { type AllowWord, checkAllow, parseAllow } from '../../model/figure/allow.js';
 import { type Position, startOf } from '../../model/figure/story.js';
-import type { FrameServer } from '../../model/index.js';
+import { appearance, type FrameServer } from '../../model/index.js';
 import { type ButtonLine, buttonsIn, changeMembership } from '../../model/text-form/parser/button-line.js';
 import { checkPlayable } from '../../moves/check.js';
+import { moveLabels } from '../../moves/labels.js';
 import { type MoveRequest, moveOn, whyUnavailable } from '../../moves/offer.js';
 import type { Narration } from '../../narration/moves/narrate.js';
 import { failureOf, isLoadFailure, loadModule } from '../failure.js';
@@ -53,6 +55,18 @@ export class ReaderMoves {
     this.#attribute = attribute;
   }
 
+  /** The moves that the attribute `allow` names. */
+  get allowed(): AllowWord[] {
+    const value = this.#attribute('allow');
+    try {
+      checkAllow(this.#attribute);
+      return value === null ? [] : parseAllow(value);
+    } catch {
+      // `check` reports the error, which is then shown instead of the run.
+      return [];
+    }
+  }
+
   /** The author's buttons. A run from `load()` has none. */
   get buttons(): readonly ButtonLine[] {
     const script = this.#store.loader.source.text === undefined ? this.#script() : '';
@@ -94,6 +108,11 @@ export class ReaderMoves {
     this.#opening = positionOf(run.frame().header);
     this.hasFailed.value = false;
     this.#clearMoves();
+  }
+
+  /** The name of a server as a button: what a tap does, and its state. */
+  tapLabel(server: FrameServer, t: CoreStrings): string {
+    return `${moveLabels(t).names[moveOn(server)]}: ${t.serverLabel(server, appearance(server))}`;
   }
 
   /** Crashes, restarts or resumes a server. */
