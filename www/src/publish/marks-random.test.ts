@@ -14,12 +14,15 @@ import { cellsOf } from '../model/logs/log-cells.js';
 import { firstConflicts } from '../panels/logs/log-conflicts.js';
 import { LogHistory } from '../panels/logs/log-history.js';
 import { readLogs } from '../panels/logs/read.js';
+import { drawStep } from '../panels/rows/step.js';
 import { voterFacts } from '../panels/stage/voters/facts.js';
 import { voterGroups } from '../panels/stage/voters/room.js';
 import { WORDS } from '../panels/stage/voters/words.js';
 import { markersOf } from '../state/queries/marker-feed.js';
 import { QuorumFinder } from '../state/queries/quorum-finder.js';
 import { RunMonitor } from '../state/runs/run-monitor.js';
+import { measure } from '../ui/graphics/text.js';
+import { LIGHT } from './poster/colours.js';
 import { hatching, PENDING } from './poster/logs/log-marks.js';
 import { drawLogs } from './poster/logs/logs.js';
 import { drawRing } from './poster/ring/ring.js';
@@ -226,6 +229,40 @@ function checkPicture(trial: Trial, finder: QuorumFinder): void {
     );
 }
 
+/** The rows draw the entries that were checked for the logs, and their own facts agree with the engine. */
+function checkRows(trial: Trial): void {
+  const { run, truth, off } = trial;
+  const step = drawStep({ run, t, story: null, highlight: [] }, { width: 4000, palette: LIGHT, measure });
+  const edges = step.rows.flatMap(({ marks }) =>
+    marks.flatMap((mark) => (mark.kind === 'path' && mark.dash[0] === 3 ? mark.stroke : [])),
+  );
+  const open = checkLogs(trial).filter(({ committed }) => !committed);
+  assert.deepEqual(
+    edges,
+    open.map(({ conflict }) => LIGHT[conflict ? 'danger' : 'line-strong']),
+    'dashed entries',
+  );
+  for (const { id, server, marks } of step.rows) {
+    const view = truth.views[id - 1] as ServerView;
+    const texts = marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
+    assert(texts.includes(`term ${view.currentTerm}`), `the term of S${id}`);
+    assert.equal(
+      texts.some((text) => /leader$/i.test(text)),
+      leads(view),
+      `the role of S${id}`,
+    );
+    for (const { kind, text } of truth.logs[id - 1] ?? [])
+      assert(kind !== 'command' || texts.includes(text.replace('=', ' = ')), `${text} on S${id}`);
+    const won = truth.elections.findLast(({ leader }) => leader === id);
+    if (leads(view) && !off) assert.deepEqual(server?.votes, won?.servers, `who elected S${id}`);
+  }
+  const order = step.rows.toSorted((a, b) => a.y - b.y).map(({ id }) => id);
+  const cuts = order
+    .slice(1)
+    .filter((_, i) => order.slice(0, i + 1).every((a) => order.slice(i + 1).every((b) => run.frame().cut(a, b))));
+  assert.equal(step.back.filter((mark) => mark.kind === 'path' && mark.dash[0] === 5).length, cuts.length, 'walls');
+}
+
 async function checkRun(seed: number, seen: Set<string>, off?: RuleName): Promise<void> {
   const random = new Random(seed);
   const [isPaper, isSlow] = [seed % 3 > 0, seed % 5 === 0];
@@ -258,6 +295,7 @@ async function checkRun(seed: number, seen: Set<string>, off?: RuleName): Promis
       if (move > 0) randomMove(trial, random, isSlow).forEach(act);
       const untilMs = run.frame().header.timeMs + (move > 0 ? random.pick([10, 60, 350, 350]) : 350);
       while (run.frame().header.timeMs < untilMs && run.step()) check();
+      checkRows(trial);
       if (move % 7 === 6) checkPicture(trial, finder);
     }
   } catch (cause) {

@@ -16,7 +16,7 @@ export function recentOperations(run: RunState): OperationView[] {
 
 /** A few clients, the one with the latest request first. Those that are `named` take precedence. */
 export function latestRequests(
-  run: Run,
+  run: RunState,
   operations: readonly OperationView[],
   violations: readonly ViolationView[],
   named: readonly string[],
@@ -48,7 +48,7 @@ export function isExpired(run: Run, { operation: { returnedMs }, server, stale }
 }
 
 /** A request that ends because its server crashes is `unknown`, and has no answer. */
-function hasCrashedSinceAnswer(run: Run, { returnedMs, outcome }: OperationView, server: number | null): boolean {
+function hasCrashedSinceAnswer(run: RunState, { returnedMs, outcome }: OperationView, server: number | null): boolean {
   if (returnedMs === null || !server || outcome === 'unknown') return false;
   return run.lastEvents({ server, kinds: ['crashed'], limit: 1 }).some(({ timeMs }) => timeMs >= returnedMs);
 }
@@ -61,7 +61,7 @@ export const isStaleRead = (
 ): boolean => isStale(read, operations) || violations.some((violation) => isAbout(violation, read));
 
 /** Where a request went that no server has accepted. */
-function serverAsked(run: Run, { id, client, calledMs }: OperationView): number | null {
+function serverAsked(run: RunState, { id, client, calledMs }: OperationView): number | null {
   const since = Math.max(0, run.frame().header.events - RECENT_EVENTS);
   const events = run.lastEvents({ since, kinds: ['asked', 'acted'], limit: 4 * MAX_CLIENTS });
   const request = events.find((event) => {

@@ -13,10 +13,15 @@ export interface SnapshotState {
 const MAX_KEYS = 12;
 
 /** A run does not list the keys of a finished snapshot, so they are read at the step at which the server took or installed it. */
-export function findSnapshotState(run: Run, server: number, index: number): SnapshotState | null {
+export function findSnapshotState(
+  run: Run,
+  server: number,
+  index: number,
+  upTo = run.frame().header.step,
+): SnapshotState | null {
   if (!can(run, 'raft')) return null;
   let low = 0;
-  let high = run.frame().header.step;
+  let high = upTo;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     if (run.at(middle).log(server, 1, 1).lastIncludedIndex >= index) high = middle;

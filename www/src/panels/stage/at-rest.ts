@@ -24,15 +24,20 @@ export function messagesAtRest(run: Run, story: Story | null, highlight: Highlig
   // Lines such as `wait for heartbeat` stop when their messages are halfway, which is how those messages are recognized below.
   const line = run.experiment.script?.slice(0, run.linesCarriedOut()).findLast(({ caption }) => !caption);
   return (message) => {
-    const { kind, from, to, entries } = message;
+    const { kind, from, to } = message;
     if (hasMessage(highlight, KIND_NAMES[kind], from, to)) return true;
     if ('why' in message) return message.why === 'dropped';
-    const { sentMs, arrivesMs, success } = message;
+    const { sentMs, arrivesMs } = message;
     if (arrivesMs < 0 || Math.abs((sentMs + arrivesMs) / 2 - (line?.atMs ?? -1)) < 0.01) return true;
-    if (frame.cut(from, to)) return false;
-    if (kind === MESSAGE_KIND.appendEntriesReply) return success !== 1 || acknowledgesNewEntry(frame, message);
-    return kind !== MESSAGE_KIND.appendEntries || entries > 0;
+    return !frame.cut(from, to) && !isRoutine(frame, message);
   };
+}
+
+/** Whether a message is a heartbeat, or a reply that tells the leader nothing about an uncommitted entry. */
+export function isRoutine(frame: Frame, message: FrameMessage): boolean {
+  const { kind, success, entries } = message;
+  if (kind === MESSAGE_KIND.appendEntriesReply) return success === 1 && !acknowledgesNewEntry(frame, message);
+  return kind === MESSAGE_KIND.appendEntries && entries === 0;
 }
 
 /** In a successful reply, `prevIndex` is the follower's matchIndex. */

@@ -10,5 +10,7 @@ export const THEME = Object.fromEntries(COLOURS.map((name) => [name, `var(--raft
 export function markView(mark: Mark): SVGTemplateResult {
   if (mark.kind === 'text')
     return svg`<text x=${mark.x} y=${mark.y} fill=${mark.fill} font-size=${mark.size} font-weight=${mark.weight} text-anchor=${mark.anchor}>${mark.text}</text>`;
-  return svg`<path d=${mark.d} fill=${mark.fill ?? 'none'} stroke=${mark.stroke ?? nothing} stroke-width=${mark.strokeWidth} stroke-dasharray=${mark.dash.join(' ') || nothing}></path>`;
+  const unlessOpaque = (opacity: number) => (opacity < 1 ? opacity : nothing);
+  return svg`<path d=${mark.d} fill=${mark.fill ?? 'none'} stroke=${mark.stroke ?? nothing} stroke-width=${mark.strokeWidth} stroke-dasharray=${mark.dash.join(' ') || nothing}
+    fill-opacity=${unlessOpaque(mark.fillOpacity * mark.opacity)} stroke-opacity=${unlessOpaque(mark.strokeOpacity * mark.opacity)} stroke-linecap=${mark.cap === 'butt' ? nothing : mark.cap}></path>`;
 }

@@ -35,8 +35,8 @@ export function measure(text: string, size: number, isBold = false): number {
 }
 
 /** Lines that are at most `room` wide. A word that is wider than that is broken. */
-export function wrapped(text: string, size: number, room: number, isBold = false): string[] {
-  const fits = (line: string) => measure(line.trimEnd(), size, isBold) <= room;
+export function wrapped(text: string, size: number, room: number, isBold = false, widthOf = measure): string[] {
+  const fits = (line: string) => widthOf(line.trimEnd(), size, isBold) <= room;
   const words = text.replace(/[\t\n\r ]+/g, ' ').match(UNBREAKABLE) ?? [];
   const lines: string[] = [];
   for (const piece of words.flatMap((word) => (fits(word) ? [word] : lettersOf(word)))) {

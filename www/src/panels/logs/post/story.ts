@@ -214,7 +214,7 @@ export const labelsInPost = (
 ): string[] => (given && kind === 'noop' ? [] : (labels ?? []).filter((label) => label && label !== String(term)));
 
 /** Whether a caption has the command, with or without spaces and quotes around its sign. */
-function isNamedIn(caption: string, { kind, text }: LogEntryView): boolean {
+export function isNamedIn(caption: string, { kind, text }: LogEntryView): boolean {
   if (kind !== 'command' || !caption) return false;
   const command = text.replace(/=$/, '');
   const parts = command ? caption.replace(/\s*=\s*["“]?/g, '=').split(command) : [];

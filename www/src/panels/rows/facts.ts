@@ -1,0 +1,183 @@
+// Reads what the rows say about one step. It uses only what a recorded run holds too.
+
+import { can, type Run, type RunState } from '../../engine/run.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { latestRequests, recentOperations } from '../../model/clients/requests.js';
+import { type Configuration, configurationIndexes, hasBit } from '../../model/cluster/configurations.js';
+import { hasMajorityRule } from '../../model/cluster/majority.js';
+import { drawnServers, type MemberStatus, readMembership } from '../../model/cluster/membership.js';
+import { isOldLeader } from '../../model/cluster/newest.js';
+import { type Highlight, hasClient, reveals } from '../../model/figure/highlight.js';
+import type { Story } from '../../model/figure/story.js';
+import { type Appearance, appearance, type FrameServer } from '../../model/index.js';
+import type { LogRow } from '../../model/logs/log-cells.js';
+import { LinkHistory } from '../../model/reach/link-history.js';
+import { type ClientFact, isLossy, isSlow, type Quorums, qualityOf, usualQuality } from '../../model/stage-facts.js';
+import { markersOf } from '../../state/queries/marker-feed.js';
+import { QuorumFinder } from '../../state/queries/quorum-finder.js';
+import { describeServer, type ServerDescription } from '../../ui/describe-server.js';
+import { progressOf } from '../logs/read.js';
+import { findSnapshotState, stateText } from '../logs/snapshots.js';
+import { findPartitionGroups, snapshotProgress, snapshotsWritten } from '../stage/facts.js';
+import { range, unique } from './lists.js';
+import { wordsOf } from './words.js';
+
+/** A run at the step that is drawn. */
+export interface RowsScene {
+  run: Run;
+  story: Story | null;
+  highlight: Highlight;
+  t: CoreStrings;
+  isPlaying?: boolean;
+  /** The reader prefers reduced motion. */
+  isStill?: boolean;
+  /** The figure is playable, so it keeps room for what a reader's moves add. */
+  moves?: { changesMembership: boolean } | undefined;
+  /** The entry that the reader has opened. */
+  opened?: { server: number; index: number } | undefined;
+}
+
+export interface ServerFacts extends FrameServer {
+  look: Appearance;
+  description: ServerDescription;
+  configuration: Configuration;
+  /** The servers whose votes it has counted, as a candidate or before it became leader. */
+  votes: number[];
+  state: Map<string, string>;
+  progress: LogRow['progress'];
+  /** How much of a snapshot it has received or written, from 0 to 1. */
+  receiving: number | null;
+  written: number | undefined;
+  lastIncludedTerm: number;
+  /** The keys and values in its snapshot, if that is highlighted. */
+  snapshotState: string;
+}
+
+export interface Link {
+  from: number;
+  to: number;
+}
+
+export interface Facts {
+  step: number;
+  highlight: Highlight;
+  servers: ServerFacts[];
+  /** The sides of a partition, or one side with all servers. */
+  sides: number[][];
+  /** The directions that are cut within a side. */
+  cuts: (Link & { isBoth: boolean })[];
+  /** The directions that are slow, lossy, held or flapping. */
+  faults: (Link & { text: string })[];
+  /** That of the newest log. */
+  configuration: Configuration;
+  needsMajority: boolean;
+  /** The latest request first. */
+  clients: ClientFact[];
+  clientNames: string[];
+  /** The keys that clients have used, the latest first. */
+  keys: string[];
+  quorums: Quorums | null;
+}
+
+/** Without `at`, it reads the run's current step. */
+export function readFacts({ run, story, highlight, t }: RowsScene, at?: number): Facts {
+  const state = at === undefined ? run : run.at(at);
+  const frame = state.frame();
+  const { step } = frame.header;
+  const membership = readMembership(state, configurationIndexes(state));
+  const operations = recentOperations(state);
+  const written = snapshotsWritten(state);
+  // The values in the history behind given logs are invented.
+  const isAuthored = ([key, value]: [string, string]) =>
+    !story?.given || operations.some((one) => one.key === key && one.value === value);
+  const servers = drawnServers(frame, membership).map((server): ServerFacts => {
+    const { id } = server;
+    const status = membership.servers[id - 1] as MemberStatus;
+    return {
+      ...server,
+      look: appearance(server),
+      description: describe(server, status, isOldLeader(server, frame), t),
+      configuration: status.configuration,
+      votes: votesOf(state, server),
+      state: new Map(Object.entries(state.inspect(id).state).filter(isAuthored)),
+      progress: progressOf(frame, id),
+      receiving: snapshotProgress(frame, id),
+      written: written.get(id),
+      lastIncludedTerm: state.log(id, 1, 0).lastIncludedTerm,
+      snapshotState: '',
+    };
+  });
+  const sides = findPartitionGroups(frame, membership);
+  const links = sides.flatMap((side) =>
+    side.flatMap((from) => side.flatMap((to) => (to === from ? [] : { from, to }))),
+  );
+  const clientNames = unique(operations.map(({ client }) => client));
+  const named = clientNames.filter((name) => hasClient(highlight, name));
+  const facts: Facts = {
+    step,
+    highlight,
+    servers,
+    sides,
+    cuts: links.flatMap(({ from, to }) => (frame.cut(from, to) ? { from, to, isBoth: frame.cut(to, from) } : [])),
+    faults: faultsOf(run, state, links, t),
+    configuration: membership.latest,
+    needsMajority: hasMajorityRule(state),
+    clients: latestRequests(state, operations, state.violations(), named),
+    clientNames,
+    keys: unique(operations.map(({ key }) => key).reverse()),
+    quorums: null,
+  };
+  // These read other steps, after which `state` is no longer valid.
+  if (reveals(highlight, 'snapshot') && !story?.given)
+    for (const server of servers.filter(({ lastIncludedIndex }) => lastIncludedIndex > 0))
+      server.snapshotState = stateText(findSnapshotState(run, server.id, server.lastIncludedIndex, step), t);
+  if (reveals(highlight, 'quorums') && can(run, 'events'))
+    facts.quorums = at === undefined ? new QuorumFinder().find(run, frame, markersOf(run)) : widestQuorums(servers);
+  return facts;
+}
+
+export const isCampaigning = ({ look }: ServerFacts): boolean => look === 'candidate' || look === 'preCandidate';
+
+export const leadsOrCampaigns = (server: ServerFacts): boolean => server.look === 'leader' || isCampaigning(server);
+
+/** A follower that is not a member says so in place of its role. */
+function describe(server: FrameServer, status: MemberStatus, isOld: boolean, t: CoreStrings): ServerDescription {
+  const description = describeServer(server, { ...status, isOld, behind: 0 }, t);
+  const [note, ...notes] = description.notes;
+  if (!note || description.outline !== 'thin' || appearance(server) !== 'follower') return description;
+  return { ...description, role: note.charAt(0).toUpperCase() + note.slice(1), notes };
+}
+
+function votesOf(state: RunState, server: FrameServer): number[] {
+  const { id, votesGranted } = server;
+  const count = state.frame().header.servers;
+  if (appearance(server) !== 'leader') return range(1, count).filter((voter) => hasBit(votesGranted, voter));
+  const counted = state.lastEvents({ server: id, kinds: ['voteCounted'], limit: 2 * count });
+  const votes = counted.flatMap((event) => (event.kind === 'voteCounted' && !event.data.preVote ? event.data : []));
+  // An election begins with the candidate's own vote.
+  const own = votes.slice(0, votes.findIndex(({ voter }) => voter === id) + 1);
+  return range(1, count).filter((one) => own.some(({ voter, granted }) => granted && voter === one));
+}
+
+function faultsOf(run: Run, state: RunState, links: Link[], t: CoreStrings): Facts['faults'] {
+  const frame = state.frame();
+  const words = wordsOf(t);
+  const usual = usualQuality(run.experiment.cluster.network);
+  const qualities = new LinkHistory().at(frame.header.step, frame.header.servers, markersOf(run), usual);
+  return links.flatMap(({ from, to }) => {
+    const { held, flapping } = frame.link(from, to) ?? {};
+    const own = qualityOf(qualities, from, to);
+    const latencyMs = isSlow(own, usual) ? own.latencyMs : null;
+    const lossPermille = isLossy(own, usual) ? own.lossPermille : null;
+    const quality = (latencyMs || lossPermille) && t.cluster.linkQuality({ latencyMs, lossPermille });
+    const text = [held && words.held, flapping && words.flapping, quality].filter(Boolean).join(' · ');
+    return text ? { from, to, text } : [];
+  });
+}
+
+/** Quorums are found only for the current step. For planning, these take as much room as any. */
+function widestQuorums(all: ServerFacts[]): Quorums {
+  const { id: leader = 1, term = 0, lastIndex: index = 0 } = all.find(({ look }) => look === 'leader') ?? all[0] ?? {};
+  const servers = all.map(({ id }) => id);
+  return { election: { leader, term, servers }, commit: { leader, index, servers } };
+}

@@ -1,0 +1,222 @@
+// What the view `rows` draws for whole stories. marks-random.test.ts checks its claims against the engine.
+
+import { expect, test } from 'vitest';
+import { POSTS, randomStory } from '../../testing/figure-stories.js';
+import { openCluster } from '../../testing/open-cluster.js';
+import { sized } from '../../testing/sized.js';
+import { Random } from '../course/exercises/random.js';
+import { Cluster } from '../engine.js';
+import { en } from '../i18n/en/index.js';
+import { displayOf } from '../model/figure/display.js';
+import { captionHighlights, parseHighlight } from '../model/figure/highlight.js';
+import { endOf, limitAt, momentAt, type Story } from '../model/figure/story.js';
+import { drawRows, type RowsDrawing, type RowsScene, rowsHeight } from '../panels/rows/rows.js';
+import { moveTo } from '../state/story/pacing.js';
+import { pacedRun, runAhead } from '../state/story/story.js';
+import { measure } from '../ui/graphics/text.js';
+import { runsIn } from './bake/recording.js';
+import { record } from './markdown/recorder.js';
+import { LIGHT } from './poster/colours.js';
+import { stillOf } from './poster/moment.js';
+import { svgOf } from './poster/svg.js';
+import { readFigure } from './record-figure.js';
+
+const SPLIT_BRAIN = `elect S2; write order:1042 = created; > One.; partition S2 S4; write order:1042 = cancelled
+elect S5; write order:1042 = paid as B; > Two.; heal; > Three.`;
+const sourceOf = (text: string) => `show rows caption\n${text.replace(/^show .*/m, '').replaceAll('; ', '\n')}`;
+
+async function open(text: string, language: 'en' | 'zh' = 'en'): Promise<RowsScene> {
+  const source = sourceOf(text);
+  const { recording } = await record(source);
+  return stillOf(runsIn(recording), readFigure({ source }).figure, '', language).scenes[0] as RowsScene;
+}
+
+/** Moves the run to each caption, and then to `between` other places. */
+function* stepsOf(scene: RowsScene, between = 0): Generator<RowsScene> {
+  const { run } = scene;
+  const story = scene.story as Story;
+  const others = Array.from({ length: between }, (_, i) => limitAt(story, (endOf(story).at * i) / between));
+  for (const position of [...story.stops, ...others]) {
+    moveTo(pacedRun(run), position);
+    const moment = momentAt(story, position);
+    const highlight = (moment && (captionHighlights(displayOf(run))[moment.number - 1] ?? moment.highlight)) ?? [];
+    yield { ...scene, highlight, isPlaying: others.includes(position) };
+  }
+}
+
+const draw = (scene: RowsScene, width: number, height?: number) => drawRows(scene, { width, height, palette: LIGHT });
+const drawAll = async (text: string, width = 650) =>
+  Array.from(stepsOf(await open(text)), (scene) => draw(scene, width));
+const drawLast = async (text: string, width = 650) => (await drawAll(`${text}; > Look.`, width)).at(-1) as RowsDrawing;
+
+const boxesOf = ({ marks }: RowsDrawing) =>
+  marks.flatMap((mark) => {
+    if (mark.kind !== 'text') return [];
+    const px = measure(mark.text, mark.size, mark.weight === '600');
+    const left = mark.x + mark.matrix[4] - px * { start: 0, middle: 0.5, end: 1 }[mark.anchor];
+    return { text: mark.text, size: mark.size, left, right: left + px, y: mark.y + mark.matrix[5] };
+  });
+
+/** Those of one server's row, or all. */
+function textsOf(drawing: RowsDrawing, server?: number): string[] {
+  const y = drawing.servers.find(({ id }) => id === server)?.y;
+  return drawing.marks.flatMap((mark) => (mark.kind === 'text' && (!server || mark.matrix[5] === y) ? mark.text : []));
+}
+
+function faultsOf(drawing: RowsDrawing): string[] {
+  const { width, height } = drawing;
+  return boxesOf(drawing).flatMap((a, i, all) => [
+    ...(a.size < 11 ? [`"${a.text}" is small`] : []),
+    ...(a.left >= 0 && a.right <= width + 0.5 && a.y >= a.size / 2 && a.y <= height - a.size / 2
+      ? []
+      : [`"${a.text}" is clipped`]),
+    ...all
+      .slice(0, i)
+      .filter((b) => a.left < b.right && b.left < a.right && Math.abs(a.y - b.y) < (a.size + b.size) / 2)
+      .map((b) => `"${a.text}" covers "${b.text}"`),
+  ]);
+}
+
+/** The widths are those of the view in figures of 320 to 900 px. */
+async function expectLegible(text: string, seed: number): Promise<void> {
+  const random = new Random(seed);
+  const opened = await open(text, seed % 3 === 0 ? 'zh' : 'en');
+  for (const [width, room] of [
+    [298],
+    [random.between(299, 529), random.between(150, 500)],
+    [random.between(530, 870)],
+  ] as [number, number?][])
+    for (const scene of stepsOf(opened, 4)) {
+      const drawing = draw(scene, width, room);
+      const where = `step ${scene.run.frame().header.step} at ${width} px`;
+      expect(faultsOf(drawing), where).toEqual([]);
+      if (!room) expect(drawing.height, where).toBe(rowsHeight(opened, width));
+    }
+}
+
+const LONG = (middle: string) => `${'a'.repeat(100)}${middle}${'z'.repeat(100)}`;
+const LONG_VALUES = `elect S1; write k = ${LONG('1')}; partition S1 S2; write k = ${LONG('2')}; elect S3; write k = ${LONG('3')} as B; read k from S1 local as C; highlight state`;
+const TEN_CLIENTS = `servers 3; elect S1; ${[...'ABCDEFGHIJ'].map((name, i) => `write x = ${i} as ${name}`).join('; ')}`;
+const TEXTS: [string, string][] = [
+  ...POSTS,
+  ['one server', 'servers 1; elect S1; write x = 1; > One.; snapshot S1; highlight snapshot; > Two.'],
+  ['two servers', 'servers 2; elect S1; cut S1 -> S2; write x = 1; highlight progress durable timeouts votes; > One.'],
+  ['a split brain', SPLIT_BRAIN],
+  ['a split vote', 'rule no-op off; crash S5; split-vote S1 S4 | S3 S2; highlight votes; > One.'],
+  [
+    'long names',
+    'servers europe-west-frankfurt-1 europe-west-frankfurt-2 us; elect us; write x = 1; cut us europe-west-frankfurt-1; highlight votes configuration; > One.',
+  ],
+  ['long values', `${LONG_VALUES}; > One.; heal; > Two.`],
+  ['ten clients', `${TEN_CLIENTS}; > One.`],
+];
+
+test.for(TEXTS)('no text overlaps or is clipped: %s', ([, text]) => expectLegible(text, 1));
+
+test.for(Array.from({ length: sized({ ci: 15, full: 60 }) }, (_, i) => i + 1))(
+  'no text overlaps or is clipped: seed %i',
+  { tags: 'full' },
+  (seed) => expectLegible(randomStory(seed), seed),
+);
+
+test.for([
+  'figure-7',
+  'figure-8',
+  'joint-consensus',
+  'install-snapshot',
+  'slow-follower',
+  'quorum-overlap',
+  'two-majorities',
+])('no text overlaps or is clipped: scenario %s', { tags: 'full' }, (id) => expectLegible(`scenario ${id}`, 2));
+
+test.for([...TEXTS, ['lost messages', 'scenario slow-follower']])(
+  'the engine and a recording give equal marks: %s',
+  async ([, text = '']) => {
+    const recorded = await open(text);
+    const { source, figure } = readFigure({ source: sourceOf(text) });
+    using run = await openCluster(source);
+    const live = { ...recorded, run, story: runAhead(run, figure) };
+    const [a, b] = [live, recorded].map((one) =>
+      Array.from(stepsOf(one, 5), (scene) => svgOf(draw(scene, 650)).split('\n')),
+    );
+    expect(a).toEqual(b);
+  },
+);
+
+test.for([650, 314])('a split brain has its values, requests and answers at %i px', async (width) => {
+  const drawings = await drawAll(SPLIT_BRAIN, width);
+  const [, split, healed] = drawings as [RowsDrawing, RowsDrawing, RowsDrawing];
+  expect(textsOf(split, 2)).toEqual(expect.arrayContaining(['Old leader', 'term 1', 'no-op', 'created', 'cancelled']));
+  expect(textsOf(split, 5)).toEqual(expect.arrayContaining(['Leader', 'term 2', 'created', 'paid']));
+  expect(textsOf(split).join('|')).toMatch(/cancelled\|S2\|unknown\|.*put order:1042 = paid\|S5\|OK/);
+  expect(textsOf(healed)).toEqual(expect.arrayContaining(['cancelled', 'overwritten', 'term']));
+  expect(split.alternative).toMatch(
+    /S2, Old leader, term 1[^S]*entry 3, term 1, order:1042=cancelled, not committed, conflicting/,
+  );
+  expect(new Set(drawings.map(({ servers }) => servers.map(({ id }) => id).join())).size).toBe(1);
+});
+
+test('Figure 7 has the order and all the columns of the paper', async () => {
+  for (const drawing of await drawAll('scenario figure-7', 314)) {
+    expect(drawing.servers.map(({ id }) => id)).toEqual([1, 2, 3, 4, 5, 6, 7]);
+    expect(textsOf(drawing)).not.toContain('…');
+  }
+});
+
+test.for([
+  ['write x = 1; highlight progress', 'matchIndex 2'],
+  ['write x = 1; highlight durable', 'on disk up to 2'],
+  ['write x = 1; highlight state', 'All servers applied: x = 1'],
+  ['write x = 1; highlight quorums', 'counted for #2'],
+  ['highlight votes', 'voted for S1'],
+  ['highlight configuration', 'A quorum needs 2 of S1, S2, S3'],
+  ['write x = 1; snapshot S1; highlight snapshot', 'Snapshot of S1 (index 2, term 1): x=1'],
+  ['write x = 1; crash S2; highlight destroyed', 'lost for good'],
+  ['cut S1 S3', 'cut from S1'],
+  ['cut S1 -> S3; write x = 1 nowait; wait for AppendEntries', 'message lost'],
+  ['write x = 1; isolate S3; write x = 2; read x from S3 local', '1 (stale)'],
+])('after "%s", a phone shows "%s"', async ([lines, text]) => {
+  const drawing = await drawLast(`servers 3; elect S1; ${lines}`, 314);
+  expect(textsOf(drawing)).toContain(text);
+});
+
+test.for([650, 314])('long values that differ look different at %i px', async (width) => {
+  const drawing = await drawLast(LONG_VALUES, width);
+  const [old, latest] = [1, 3].map((id) => textsOf(drawing, id).findLast((text) => text.includes('aa')));
+  expect(old).toMatch(/….*1.*…/);
+  expect(latest).toMatch(/….*3.*…/);
+});
+
+test('the clients that have no line are counted, and a highlighted one has its line', async () => {
+  const drawing = await drawLast(`${TEN_CLIENTS}; highlight client:A`);
+  expect(textsOf(drawing)).toEqual(expect.arrayContaining(['put x = 0', 'put x = 9', '6 more clients']));
+});
+
+test('markup in a value stays text', async () => {
+  const drawing = await drawLast('servers 1; elect S1; write x = "<b>&"');
+  expect(textsOf(drawing)).toContain('x = <b>&');
+  expect(svgOf(drawing)).not.toContain('<b>');
+});
+
+test.for([
+  [3, 1000],
+  [25, 20],
+] as const)('%i servers with %i entries account for every index', async ([servers, count]) => {
+  using run = await Cluster.create({ servers, network: { manual: true } });
+  run.tickServer(1, 300);
+  run.deliverAll();
+  for (let index = 2; index <= count; index++) {
+    if (index === 9) run.act({ type: 'crash', server: 2 });
+    run.propose(1, `x=${index}`);
+    run.deliverAll();
+  }
+  for (const width of [298, 650]) {
+    const drawing = draw({ run, story: null, t: en, highlight: parseHighlight('#5') }, width, 300);
+    const heads = boxesOf(drawing).filter(({ text, y }, _, [first]) => y === first?.y && /^\d/.test(text));
+    const spans = heads.map(({ text }) => text.split('–').map(Number));
+    expect([...spans.map(([first]) => first), count + 1]).toEqual([1, ...spans.map((span) => Number(span.at(-1)) + 1)]);
+    expect(textsOf(drawing, 1).join(' ')).toContain('x = 5');
+    expect(drawing.servers).toHaveLength(servers);
+    expect(faultsOf(drawing)).toEqual([]);
+  }
+});
