@@ -74,7 +74,7 @@ export interface RaftMoment {
  * @attr preset - For a free cluster: `paper` (no pre-vote, no check-quorum) or `production`. It also adds spare servers.
  * @attr seed - Seed of the run. It overrides a scenario's seed; recordings and links keep theirs.
  * @attr controls - `full` (also when empty): the Sandbox and the Lab. Otherwise the element is a figure, with one line of controls, or with `none`. `mini` is a figure that also shows the logs.
- * @attr show - The views of a figure: any of `title`, `ring`, `logs`, `diagram`, `sequence`, `history`, `metrics`, `algorithm` and `caption`. Default: `ring caption`. Name them, so that the figure plays its script as a story.
+ * @attr show - The views of a figure: any of `title`, `rows`, `ring`, `logs`, `diagram`, `sequence`, `history`, `metrics`, `algorithm` and `caption`. `rows` cannot be combined with `ring` or `logs`. Default: `ring caption`. Name them, so that the figure plays its script as a story.
  * @attr allow - The moves that a reader can make in a figure: any of `crash`, `write`, `read`, `partition` and `snapshot`. Without a value: `crash write`. `buttons` adds none to the `button` lines of the text.
  * @attr start - Where the run opens, and where a figure begins: the number of a caption (`3`) or a time (`1200ms`, `1.2s`).
  * @attr end - Where a figure ends, in the same form. Default: the end of the script. With `full` controls, the rest of the script is dropped, so that the user takes over.
@@ -110,7 +110,7 @@ export interface RaftMoment {
  * @slot next - In a challenge: shown below the stage once it is solved, for a link to what follows.
  * @csspart playground - The outer box.
  * @csspart stage - The drawing of the cluster.
- * @csspart node - A server on the stage.
+ * @csspart node - A server on the stage or in the view `rows`.
  * @csspart message - A message on the stage.
  * @csspart link - The link between two servers.
  * @csspart toolbar - The playback controls.
@@ -141,6 +141,7 @@ export class RaftPlayground extends Base {
             ? import('./element/looks/recorded-figure.js')
             : import('./element/looks/application.js'),
     moves: () => this.hasAttribute('allow') && import('./element/looks/playable.js'),
+    views: () => /\brows\b/.test(figureOf(this)?.show ?? '') && import('./element/looks/rows-view.js'),
     preload: () => this.#controller.isLoaded || preload(this),
     poster: () => showPoster(this),
     source: (text) => sourceOf(this, text),

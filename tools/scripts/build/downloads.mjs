@@ -100,7 +100,7 @@ export const SITE_CHUNKS = [
 ];
 
 /**
- * What a figure of ring, logs, diagram, sequence and caption imports, by the parts of www/src/publish/bake/site.ts.
+ * What a figure of rows, ring, logs, diagram, sequence and caption imports, by the parts of www/src/publish/bake/site.ts.
  * `bake` and the HTML file include only these files, so a module that a figure imports lazily must be listed.
  *
  * @type {Parts}
@@ -111,6 +111,7 @@ export const LIGHT_PARTS = {
   'words:en': ['i18n/en/core'],
   'words:zh': ['i18n/zh/core'],
   quorums: ['state/queries/quorum-finder'],
+  rows: ['element/looks/rows-view'],
   ring: ['panels/stage/ring-panel'],
   voters: [VOTER_TABLE],
   diagram: ['panels/diagram/panel', 'i18n/en/panels/diagram', 'i18n/zh/panels/diagram'],

@@ -1,11 +1,11 @@
 // Eleventy builds the manual into dist/docs/. docs/writing-docs.md describes the conventions.
 
-import { readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { build } from 'vite';
 import { at } from '../build/paths.mjs';
 import { CSS_TARGET } from '../build/supported-browsers.mjs';
-import { withRecordings } from '../site/site-figures.mjs';
+import { figureTool, withRecordings } from '../site/site-figures.mjs';
 import { layout } from './layout.mjs';
 import { createMarkdown } from './markdown.mjs';
 import { linkTo, manualPages } from './pages.mjs';
@@ -23,9 +23,13 @@ const GENERATED = /^<!-- generated: (.+?) -->$[\s\S]*/m;
 export default async function configure(eleventy) {
   const pages = manualPages();
   const texts = await withReferences(pages.map(({ source }) => readFileSync(at(source), 'utf8')));
+  /** @type {Set<string>} */
+  const sizes = new Set();
 
   eleventy.setLibrary('md', createMarkdown(pages));
-  eleventy.addTemplate('_includes/page.11ty.js', { render: (data) => withRecordings(layout({ ...data, pages })) });
+  eleventy.addTemplate('_includes/page.11ty.js', {
+    render: (data) => withRecordings(layout({ ...data, pages }), sizes),
+  });
   // Some pages lie outside docs/, so all are added by name.
   eleventy.ignores.add('docs/*.md');
   pages.forEach((entry, index) => {
@@ -38,6 +42,11 @@ export default async function configure(eleventy) {
   });
   eleventy.addPassthroughCopy('docs/**/*.{png,svg,jpg,webp}');
   eleventy.on('eleventy.before', bundleAssets);
+  // The site's policy forbids inline styles, so the heights of the figures go into the manual's style sheet.
+  eleventy.on('eleventy.after', async () => {
+    const { sizeRules } = await figureTool();
+    appendFileSync(at('dist/docs/docs.css'), sizeRules([...sizes].sort()).join('\n'));
+  });
   return { dir: { input: 'docs', output: 'dist/docs' }, markdownTemplateEngine: false };
 }
 

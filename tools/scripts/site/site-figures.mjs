@@ -22,8 +22,9 @@ export const landingPicture = (language) => `learn/cluster-${language}.svg`;
  * Gives a recording to each figure that has a scenario in place and the attribute `recorded` without a value.
  *
  * @param {string} html
+ * @param {Set<string>} [sizes] Collects the sizes of figures with rows. The caller adds their `sizeRules` to its style sheet.
  */
-export async function withRecordings(html) {
+export async function withRecordings(html, sizes) {
   let result = html;
   for (const [figure, written = '', child = '', script] of html.matchAll(FIGURE)) {
     const found = [...written.matchAll(ATTRIBUTE)];
@@ -35,9 +36,15 @@ export async function withRecordings(html) {
     );
     const source = attributes.source ?? script;
     if (attributes.recorded !== '' || source === undefined) continue;
-    const { recordFigure, toDataUrl } = await figureTool();
-    const url = await toDataUrl(await recordFigure({ ...attributes, source }, { allEvents: false }));
+    const { recordFigure, rowsSizeOf, SIZE, toDataUrl } = await figureTool();
+    const recording = await recordFigure({ ...attributes, source }, { allEvents: false });
+    const url = await toDataUrl(recording);
     const others = found.flatMap(([text, name]) => (name === 'recorded' ? [] : text));
+    const size = sizes && rowsSizeOf(recording, { ...attributes, source });
+    if (size) {
+      sizes.add(size);
+      others.push(`${SIZE}="${size}"`);
+    }
     result = result.replace(figure, () => `<raft-playground ${others.join(' ')} recorded="${url}">${child}`);
   }
   return result;

@@ -77,7 +77,10 @@ export function figureOf(element: Attributes, isLoaded = false): FigureOptions |
     compare,
     isLesson,
     hasTabs:
-      isLesson && !compare && element.hasAttribute('main-view') && !element.getAttribute('show')?.includes('sequence'),
+      isLesson &&
+      !compare &&
+      element.hasAttribute('main-view') &&
+      !/rows|sequence/.test(element.getAttribute('show') ?? ''),
     loop: element.hasAttribute('loop'),
     start: element.getAttribute('start'),
     end: element.getAttribute('end'),

@@ -18,6 +18,8 @@ export interface Tag {
   code(): Promise<ShellModule>;
   /** Downloads the code for the reader's moves, if the element allows any. */
   moves?(): Promise<{ withMoves(kit: Kit): Kit }> | false;
+  /** Downloads a view without which the figure would be blank, so that the poster stays until it has arrived. */
+  views?(): Promise<unknown> | false;
   /** Starts the other downloads that the first run will need. */
   preload?(): void;
   /** Shows the element's children in place of a run. */
@@ -247,7 +249,7 @@ export class Controller {
   }
 
   async #download(): Promise<ShellModule & { language: string; kit: Kit }> {
-    const load = () => Promise.all([this.#tag.code(), this.#tag.moves?.()]);
+    const load = () => Promise.all([this.#tag.code(), this.#tag.moves?.(), this.#tag.views?.()]);
     const [code, moves] = await load();
     const language = languageOf(this.#element);
     const kit = await code.loadKit(language);

@@ -23,6 +23,10 @@ export const PAGE = {
   movesDamaged: ['badLink', 'the moves in this link are damaged or incomplete'],
   noSuchMoment: ['unknownMoment', 'there is no moment "{name}"'],
   endBeforeStart: ['unknownMoment', 'end "{end}" is before start "{start}"'],
+  rowsWithView: [
+    'invalidScenario',
+    'rows already shows the servers and their logs; remove either "{views}" or "rows" from show',
+  ],
   noSuchView: ['unknownView', 'there is no view "{name}"'],
   noSuchViewAmong: ['unknownView', 'there is no view "{name}"; the views are: {known}'],
   noSuchHighlight: ['unknownHighlight', 'unknown highlight "{name}"'],

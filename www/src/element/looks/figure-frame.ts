@@ -9,6 +9,7 @@ import type { PanelName } from '../shell/registry.js';
 
 /** The panel that draws each view of a run. */
 export const VIEW_PANELS = {
+  rows: 'rows',
   ring: 'stage',
   logs: 'logs',
   diagram: 'diagram',
@@ -18,9 +19,11 @@ export const VIEW_PANELS = {
   algorithm: 'algorithm',
 } as const satisfies Record<string, PanelName>;
 
+const SLOT_CLASSES: Record<string, string> = { rows: 'rows-view', ring: 'stage', logs: 'log-view' };
+
 /** The view that shares its area with a drawing. It is never the ring, because its servers would move when the drawing appears. */
-export const drawingHost = (show: FigureOptions['show']): MainView | undefined =>
-  (['logs', 'history', 'diagram', 'metrics'] as const).find((view) => viewsIn(show).includes(view));
+export const drawingHost = (show: FigureOptions['show']): MainView | 'rows' | undefined =>
+  (['rows', 'logs', 'history', 'diagram', 'metrics'] as const).find((view) => viewsIn(show).includes(view));
 
 export const hasDrawing = ({ highlight }: UiState): boolean => highlight.some(({ kind }) => kind === 'drawing');
 
@@ -74,6 +77,7 @@ export function banner({ banner }: UiState, t: CoreStrings): TemplateResult | ty
 export function viewClasses({ show }: FigureOptions): string {
   const views = viewsIn(show).filter((view) => view !== 'ring' && view !== 'caption');
   const classes = [
+    views.includes('rows') && 'has-rows',
     views.includes('logs') && 'has-logs',
     views.includes('algorithm') && 'has-algorithm',
     views.some((view) => view !== 'logs') && 'has-other-view',
@@ -88,7 +92,7 @@ export function runFrame(props: FrameProps, figure: FigureOptions): TemplateResu
     <div class="run-status" data-slot="status"></div>
     <div class="views ${viewClasses(figure)}">
       <div class="pair">${view('ring')}${view('logs')}</div>
-      ${view('diagram')}${view('sequence')}${view('history')}${view('metrics')}${view('algorithm')}
+      ${view('rows')}${view('diagram')}${view('sequence')}${view('history')}${view('metrics')}${view('algorithm')}
     </div>
   `;
 }
@@ -102,6 +106,6 @@ export function viewFrame(
 ): TemplateResult | typeof nothing {
   const drawing = html`<div class="drawing-slot" data-slot="drawing" ?hidden=${!visible.has('drawing')}></div>`;
   return viewsIn(show).includes(name)
-    ? html`<div class="view ${name === 'ring' ? '' : name}" data-view=${name} ?hidden=${isHidden}><div class=${name === 'ring' ? 'stage' : name === 'logs' ? 'log-view' : nothing} data-slot=${VIEW_PANELS[name]} ?hidden=${isHidden}></div>${name === drawingHost(show) ? drawing : nothing}</div>`
+    ? html`<div class="view ${name === 'ring' || name === 'rows' ? '' : name}" data-view=${name} ?hidden=${isHidden}><div class=${SLOT_CLASSES[name] ?? nothing} data-slot=${VIEW_PANELS[name]} ?hidden=${isHidden}></div>${name === drawingHost(show) ? drawing : nothing}</div>`
     : nothing;
 }

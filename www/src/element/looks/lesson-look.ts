@@ -17,7 +17,7 @@ import type { FrameProps, Look } from '../shell/look.js';
 import { type Arrangement, arrangeViews, minimumRoom, type Room } from './arrange-views.js';
 import { drawingHost, figureFrame, VIEW_PANELS, viewFrame } from './figure-frame.js';
 
-type View = Exclude<keyof typeof VIEW_PANELS, 'sequence'>;
+type View = Exclude<keyof typeof VIEW_PANELS, 'rows' | 'sequence'>;
 
 interface Layout extends Pick<Arrangement, 'template'> {
   shown: View[];
@@ -33,9 +33,9 @@ const ALGORITHM_COLUMN = { from: 720, rest: 0.55 };
 /** `base` is the look of the same figure without tabs. */
 export function lessonLook(base: Look, store: Store, figure: FigureOptions, t: Strings): Look {
   const { state } = store;
-  const offered = viewsIn(figure.show).filter((view) => view !== 'caption' && view !== 'sequence');
+  const offered = viewsIn(figure.show).filter((view) => view !== 'caption' && view !== 'rows' && view !== 'sequence');
   const views = MAIN_VIEWS.filter((view) => offered.includes(view));
-  const host = drawingHost(figure.show) ?? 'logs';
+  const host = views.find((view) => view === drawingHost(figure.show)) ?? 'logs';
   const width = signal(0);
   const height = signal(0);
   const servers = computed(() => store.run?.frame().header.servers ?? 0);

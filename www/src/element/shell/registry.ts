@@ -46,6 +46,7 @@ export const FIGURE_PANELS = {
     (await import('../../panels/drawings/panel.js')).mount(context),
   diagram: async (context: PanelContext<CoreStrings>) =>
     (await import('../../panels/diagram/panel.js')).mountInFigure(context),
+  rows: async (context: PanelContext<CoreStrings>) => (await import('../looks/rows-view.js')).mount(context),
   sequence: async (context: PanelContext<CoreStrings>) =>
     (await import('../../panels/sequence/panel.js')).mount(context),
   help: lazy(() => import('../../panels/help/panel.js')),
@@ -73,6 +74,7 @@ const REQUIRED_ABILITIES: {
   violations: null,
   drawing: null,
   logs: 'raft',
+  rows: 'raft',
   sequence: 'raft',
   inspect: 'raft',
   why: 'events',

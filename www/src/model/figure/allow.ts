@@ -10,7 +10,10 @@ export type AllowWord = (typeof ALLOW_WORDS)[number];
 /** The errors about `allow`. */
 export const ALLOW = {
   noSuchAllowWord: ['invalidScenario', 'allow does not take "{word}" (it takes {known})'],
-  allowNeedsView: ['invalidScenario', 'allow needs ring for the taps and caption for the results; add {views} to show'],
+  allowNeedsView: [
+    'invalidScenario',
+    'allow needs ring or rows for the taps and caption for the results; add {views} to show',
+  ],
   allowWithCompare: ['invalidScenario', 'allow cannot be used with compare, because a move changes only one run'],
   allowWithControls: ['invalidScenario', 'allow cannot be used with {option}, which has its own actions'],
   allowWithWorkload: ['invalidScenario', 'allow cannot be used with a workload, because the cluster never settles'],
@@ -19,7 +22,7 @@ export const ALLOW = {
     'invalidScenario',
     'allow cannot be used with this recorded run, because the engine cannot continue it',
   ],
-  buttonNeedsView: ['invalidScenario', 'button needs the views ring and caption; add {views} to show'],
+  buttonNeedsView: ['invalidScenario', 'button needs the views ring (or rows) and caption; add {views} to show'],
   buttonWithCompare: ['invalidScenario', 'button cannot be used with compare, because a press changes only one run'],
   buttonWithControls: ['invalidScenario', 'button cannot be used with {option}, which has its own actions'],
 } as const;
@@ -78,6 +81,7 @@ export function checkAllow(attribute: (name: string) => string | null | undefine
     (!['none', 'mini', undefined].includes(read('controls')) && 'controls="full"');
   if (option) throw refusal('WithControls', { option });
   const shown = read('show')?.split(/\s+/);
-  const missing = ['ring', 'caption'].filter((view) => shown && !shown.includes(view));
+  const needed = shown?.includes('rows') ? ['caption'] : ['ring', 'caption'];
+  const missing = needed.filter((view) => shown && !shown.includes(view));
   if (missing.length > 0) throw refusal('NeedsView', { views: missing.join(' ') });
 }

@@ -4,6 +4,7 @@ import { pageError } from '../reasons.js';
 /** What a figure can show, in the order in which it is laid out. */
 export const VIEWS = [
   'title',
+  'rows',
   'ring',
   'logs',
   'diagram',
@@ -62,9 +63,17 @@ export const showsTitle = (figure: FigureOptions | null): boolean =>
 export const showsText = (figure: FigureOptions | null): boolean =>
   !figure || figure.isLesson || viewsIn(figure.show).includes('caption');
 
-/** Throws unless `show` names views, and nothing else. */
+export const showsRows = (show: string | null | undefined): boolean => namesIn(show ?? '').includes('rows');
+
+/** The view `rows` replaces the ring and the logs, so a figure cannot have it with either. */
+export const excludedBy = (view: string): ViewName[] =>
+  view === 'rows' ? ['ring', 'logs'] : view === 'ring' || view === 'logs' ? ['rows'] : [];
+
+/** Throws unless `show` names views that can be combined, and nothing else. */
 export function checkViews(show: string): void {
   const names = namesIn(show);
+  const excluded = excludedBy('rows').filter((view) => showsRows(show) && names.includes(view));
+  if (excluded.length > 0) throw pageError('rowsWithView', { views: excluded.join(' ') }, { option: 'show' });
   const name = names.length === 0 ? show : names.find((one) => !VIEWS.includes(one as ViewName));
   if (name === undefined) return;
   const lower = name.toLowerCase();

@@ -2,7 +2,7 @@
 
 import { MESSAGE_KINDS } from '../../engine/catalog/names.js';
 import { ALLOW_WORDS } from '../figure/allow.js';
-import { VIEWS } from '../figure/figure.js';
+import { excludedBy, VIEWS } from '../figure/figure.js';
 import { DETAILS, DRAWING_NAMES } from '../figure/highlight.js';
 import { BUTTON_COMMANDS } from './parser/buttons.js';
 import { commandExamples } from './parser/commands.js';
@@ -20,8 +20,12 @@ const MESSAGES = [...MESSAGE_KINDS, 'heartbeat', 'vote', 'reply'];
 /** Stands for the servers of the text. */
 const SERVER = '*';
 
+const viewsBeside = (view: string): string[] => VIEWS.filter((one) => !excludedBy(view).some((other) => other === one));
+
 /** By the tokens that precede the word, each followed by a space. The first match counts. */
 const WORDS: [before: RegExp, words: readonly string[]][] = [
+  [/^show .*\brows /, viewsBeside('rows')],
+  [/^show .*\b(ring|logs) /, viewsBeside('ring')],
   [/^show /, VIEWS],
   [/^allow /, [...ALLOW_WORDS, 'all']],
   [/^(rule|compare) $/, [...RULES.keys()]],

@@ -1,9 +1,12 @@
 // What a page shows of a baked figure before any script has run. It works in Node and in a page.
 
+import { rowsRoom } from '../../element/looks/rows-room.js';
+import { showsRows } from '../../model/figure/figure.js';
 import { buttonsIn, changeMembership } from '../../model/text-form/parser/button-line.js';
 import type { Language } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
-import { runsIn } from '../picture/picture-input.js';
+import { pictureAttributes, runsIn } from '../picture/picture-input.js';
+import { stillOf } from '../poster/moment.js';
 import { posterOf } from '../poster/poster.js';
 import { hasDrawing, optionsOf } from './needs.js';
 import type { Part } from './site.js';
@@ -24,4 +27,16 @@ export function firstViewOf(
     size: 'height' in attributes ? {} : { [SIZE]: size },
     poster: posterOf(runsIn(recording), figure, highlight, language, heights, changeMembership(buttons)),
   };
+}
+
+/** The words of `baked-size` that give the rows their height, for a figure that has no poster. It is empty without that view. */
+export function rowsSizeOf(recording: string, given: Attributes): string {
+  const attributes = pictureAttributes(given, {});
+  const { show, source = '', highlight = '', lang } = attributes;
+  if (!showsRows(show)) return '';
+  const { scenes } = stillOf(runsIn(recording), optionsOf(attributes), highlight, lang);
+  const moves = 'allow' in attributes ? { changesMembership: changeMembership(buttonsIn(source)) } : undefined;
+  return Object.entries(rowsRoom(scenes.map((scene) => ({ ...scene, moves }))))
+    .map((pair) => pair.join('-'))
+    .join(' ');
 }

@@ -52,7 +52,9 @@ export function needsOf(runs: RecordedRun[], attributes: Attributes, prose: stri
       targetsOf(highlight, 'drawing').some((target) => target.name === name) ||
       prose.some((word) => word.split(':')[0] === name),
   );
-  const views = viewsIn(figure.show).filter((view) => view === 'diagram' || view === 'sequence' || view === 'history');
+  const views = viewsIn(figure.show).filter(
+    (view) => view === 'rows' || view === 'diagram' || view === 'sequence' || view === 'history',
+  );
   const hasEvents = runs.every((run) => can(run, 'events'));
   const parts: Part[] = ['figure', `words:${language}`, ...views];
   if (views.includes('history')) parts.push(`application:${language}`);

@@ -4,7 +4,8 @@
 // select a style rule with one part's height.
 
 import { drawingHost } from '../../element/looks/figure-frame.js';
-import { type FigureOptions, showsTitle, viewsIn } from '../../model/figure/figure.js';
+import { rowsRoom } from '../../element/looks/rows-room.js';
+import { type FigureOptions, showsRows, showsTitle, viewsIn } from '../../model/figure/figure.js';
 import { isDefaultTitle } from '../../model/figure/title.js';
 import { isSpare } from '../../model/index.js';
 import type { RecordedRun } from '../../model/recorded/recorded-run.js';
@@ -49,6 +50,7 @@ export function sizeOf(
   language: Language,
   buttons: readonly ButtonLine[] = [],
 ): { size: string; heights: ViewHeights } {
+  const isPlayable = typeof figure.allow === 'string';
   const hasChanges = changeMembership(buttons);
   const { scenes } = stillOf(runs, figure, highlight, language);
   const belowLogs = Math.max(...scenes.map(extraHeightOfLogs));
@@ -57,6 +59,13 @@ export function sizeOf(
   const servers = members.size;
   const table = Math.max(...scenes.map((scene) => ringRoom(scene, hasChanges).table));
   const drawingIn = (view: string) => (hasDrawing && drawingHost(figure.show) === view ? DRAWING : 0);
+  const moves = isPlayable ? { changesMembership: hasChanges } : undefined;
+  const rows =
+    showsRows(figure.show) &&
+    rowsRoom(
+      scenes.map((scene) => ({ ...scene, moves })),
+      hasDrawing,
+    );
   const heights = {
     ring: Math.min(buttons.length > 0 ? MAX_RING_WITH_BUTTONS : MAX_RING, minimumSize(servers).height + table),
     logs: heightOfRows(servers) + belowLogs + drawingIn('logs'),
@@ -66,7 +75,6 @@ export function sizeOf(
   const views = Object.entries(heights).filter(([view]) => viewsIn(figure.show).some((shown) => shown === view));
 
   const captions = runs.flatMap((run) => captionsOf(run, figure, language));
-  const isPlayable = typeof figure.allow === 'string';
   // A long caption in large letters would push the picture off a phone's screen.
   const font = captions.some((text) => linesOf(text, 18, NARROW.width) > 5) ? 15 : isPlayable ? PLAYABLE.font : 18;
   const lines = ({ width, maxLines }: typeof WIDE) => {
@@ -85,11 +93,12 @@ export function sizeOf(
     'narrow-lines': isPlayable ? Math.max(PLAYABLE.narrowLines + extra, lines(NARROW) + 1) : narrowLines,
   });
   const words = [...views, ...caption, ...titleHeights(runs, figure, language)].map((pair) => pair.join('-'));
-  if (buttons.length === 0) return { size: words.join(' '), heights };
+  if (rows) words.unshift(...Object.entries(rows).map((pair) => pair.join('-')), ...(hasDrawing ? ['drawing'] : []));
   const isTall = views.reduce((sum, [, height]) => sum + height, 0) > MAX_RING_WITH_BUTTONS;
   const hasOnlyPair = viewsIn(figure.show).every((view) => ['ring', 'logs', 'caption'].includes(view));
-  words.push(...buttonRowWords(buttons, figure, language), ...(isTall && hasOnlyPair ? [LOGS_LAST] : []));
-  return { size: words.join(' '), heights };
+  if (buttons.length > 0)
+    words.push(...buttonRowWords(buttons, figure, language), ...(isTall && hasOnlyPair ? [LOGS_LAST] : []));
+  return { size: words.join(' '), heights: { ...heights, ...(rows && { rows: { ...rows, hasDrawing } }) } };
 }
 
 /** The style rules for these values of the attribute. */

@@ -75,7 +75,7 @@ export const drawPanelCaption = (texts: string[], room: number): Block =>
 
 /** The ring is beside the logs if that saves height and leaves them enough room, and otherwise above them. */
 function viewsOf(scene: Scene, figure: FigureOptions): Arrangement {
-  const { ring, side, ...others } = paintersOf(scene, figure);
+  const { rows, ring, side, ...others } = paintersOf(scene, figure);
   const [drawRing, drawSide] = [ring[0], side[0]];
   return (room) => {
     const half = Math.floor((room - VIEW_GAP) / 2);
@@ -93,7 +93,7 @@ function viewsOf(scene: Scene, figure: FigureOptions): Arrangement {
       }
     }
     const below = Object.values(others).flatMap((painters) => painters.map((paint) => paint(room)));
-    return column([top, ...below], VIEW_GAP);
+    return column([...rows.map((paint) => paint(room)), top, ...below], VIEW_GAP);
   };
 }
 

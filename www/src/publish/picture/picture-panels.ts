@@ -26,7 +26,7 @@ export function layOutPanels(stills: Still[], numbers: number[], figure: FigureO
   const draw = (width: number) =>
     stills.map((still) => cropped(layOut({ ...still, captions: [] }, figure, width), heading));
   const wide = draw(room);
-  const hasDiagram = viewsIn(figure.show).some((view) => view === 'diagram' || view === 'sequence');
+  const hasDiagram = viewsIn(figure.show).some((view) => ['rows', 'diagram', 'sequence'].includes(view));
   let best = grid(stills, numbers, wide, 1, room);
   for (let columns = 2; columns <= stills.length; columns++) {
     const width = Math.floor((room + COLUMN_GAP) / columns) - COLUMN_GAP;

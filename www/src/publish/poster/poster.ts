@@ -38,11 +38,15 @@ export function posterOf(
 ): string {
   const { scenes, captions } = stillOf(runs, figure, highlight, language);
   const takesTaps = typeof figure.allow === 'string' && parseAllow(figure.allow).includes('crash');
+  const moves = typeof figure.allow === 'string' ? { changesMembership } : undefined;
   const pictures = scenes.map((scene) => {
     const status = statusOf(scene, figure).map(({ name, text }) => span(name, escaped(text)));
-    const views = viewsOf({ ...scene, takesTaps, room: ringRoom(scene, changesMembership) }, figure, heights).map(
-      (view) =>
-        span(view.name, [view, view.stacked].map((one) => (one ? withTapTargets(svgOf(one), one.marks) : '')).join('')),
+    const views = viewsOf(
+      { ...scene, takesTaps, moves, room: ringRoom(scene, changesMembership) },
+      figure,
+      heights,
+    ).map((view) =>
+      span(view.name, [view, view.stacked].map((one) => (one ? withTapTargets(svgOf(one), one.marks) : '')).join('')),
     );
     const sequence = hasSequence(figure) ? sequencePoster(scene, figure, heights.sequence) : '';
     return span('run', span('status', status.join(' ')) + span('views', views.join('')) + sequence);

@@ -16,6 +16,8 @@ export interface Scene {
   story: Story | null;
   /** A poster whose servers can be tapped while its figure loads. */
   takesTaps?: boolean;
+  /** A playable figure, whose rows keep room for what the reader's moves can add. */
+  moves?: { changesMembership: boolean } | undefined;
   /** Only a poster has this: what its figure leaves free for the voter table, and for the logs of servers that a reader can add. */
   room?: { table: number; rows: number };
   /** The site's first page leaves out terms and the names of messages. */

@@ -1,6 +1,7 @@
 // Chooses and draws the views of a poster or a picture.
 
 import { drawingHost } from '../../element/looks/figure-frame.js';
+import { BADGE_LINE, type RowsRoom } from '../../element/looks/rows-room.js';
 import { can } from '../../engine/run.js';
 import { type FigureOptions, type ViewName, viewsIn } from '../../model/figure/figure.js';
 import type { PictureProblem, Substitute } from '../picture/picture-problems.js';
@@ -11,6 +12,7 @@ import { drawReason } from './drawings.js';
 import { drawIndexes } from './logs/indexes.js';
 import { drawLogs, drawPosterLogs } from './logs/logs.js';
 import { drawRing } from './ring/ring.js';
+import { pictureRows, posterRows } from './rows.js';
 import { drawSequence, hasSequence } from './sequence.js';
 import { statusOf } from './status.js';
 import type { Scene } from './view.js';
@@ -27,7 +29,7 @@ const [BESIDE, ALONE, STACKED] = [319, 650, 314];
 /** That of each of two compared runs. */
 const COMPARED = 313;
 
-const DRAWN_VIEWS: ViewName[] = ['ring', 'logs', 'diagram', 'sequence', 'caption'];
+const DRAWN_VIEWS: ViewName[] = ['rows', 'ring', 'logs', 'diagram', 'sequence', 'caption'];
 
 /** It may fill `height`, if that is given. */
 type Painter = (width: number, height?: number) => Block;
@@ -42,15 +44,21 @@ export interface View extends Block {
 function contentOf({ run, room }: Scene, figure: FigureOptions) {
   const views = viewsIn(figure.show).filter((view) => view !== 'caption');
   const hasDiagram = views.includes('diagram') && can(run, 'events');
+  const hasRows = views.includes('rows');
   const hasHistory = views.includes('history');
   // A figure with only other views gets the ring and the logs in their place.
   const isOther =
-    views.length > 0 && !views.includes('ring') && !views.includes('logs') && !hasDiagram && !hasSequence(figure);
+    views.length > 0 &&
+    !hasRows &&
+    !views.includes('ring') &&
+    !views.includes('logs') &&
+    !hasDiagram &&
+    !hasSequence(figure);
   const hasRing = isOther || views.includes('ring');
   // A poster keeps the place of its figure's logs while they are empty.
   const hasEntries = (room && hasRing && !isOther) || run.frame().servers.some(({ lastIndex }) => lastIndex > 0);
   const hasLogs = (isOther || views.includes('logs')) && (hasEntries || !(hasRing || hasDiagram));
-  return { hasRing, hasLogs, hasDiagram, hasHistory, isOther };
+  return { hasRows, hasRing, hasLogs, hasDiagram, hasHistory, isOther };
 }
 
 /** Names each view that only a playing figure has, and what these scenes show in its place. */
@@ -71,17 +79,17 @@ export function viewWarnings(scenes: Scene[], figure: FigureOptions): PicturePro
 export function paintersOf(
   scene: Scene,
   figure: FigureOptions,
-): Record<'ring' | 'side' | 'diagram' | 'sequence', Painter[]> {
+): Record<'rows' | 'ring' | 'side' | 'diagram' | 'sequence', Painter[]> {
   const { run, story } = scene;
   const { show } = figure;
-  const { hasRing, hasLogs, hasDiagram, hasHistory } = contentOf(scene, figure);
+  const { hasRows, hasRing, hasLogs, hasDiagram, hasHistory } = contentOf(scene, figure);
   const hasBegun = run.frame().header.timeMs > (story?.given?.timeMs ?? 0);
   const side: Painter = (width, height) => {
     const below = [
       hasLogs && !scene.room ? drawIndexes(scene, width) : EMPTY,
       // The ring of a poster has the clients.
       (hasLogs && !(scene.room && hasRing)) || hasHistory ? drawRequests(scene, width, hasHistory) : EMPTY,
-      drawingHost(show) ? drawReason(scene, width) : EMPTY,
+      drawingHost(show) && !hasRows ? drawReason(scene, width) : EMPTY,
     ].filter(isDrawn);
     const rest = below.reduce((px, block) => px - GAP - block.height, height ?? 0);
     const draw = scene.room ? drawPosterLogs : drawLogs;
@@ -93,19 +101,21 @@ export function paintersOf(
       ? drawRing(scene, width, height)
       : column([drawRing(scene, width), hasLogs || hasHistory ? EMPTY : drawRequests(scene, width, false)], 4);
   return {
+    rows: hasRows ? [(width) => pictureRows(scene, width)] : [],
     ring: hasRing ? [ring] : [],
     side: hasLogs || isDrawn(side(WIDTH)) ? [side] : [],
-    diagram: hasDiagram && (hasBegun || !(hasRing || hasLogs)) ? [(width) => drawDiagram(scene, width)] : [],
+    diagram: hasDiagram && (hasBegun || !(hasRows || hasRing || hasLogs)) ? [(width) => drawDiagram(scene, width)] : [],
     sequence: hasSequence(figure) ? [(width) => drawSequence(scene, figure, width)] : [],
   };
 }
 
 /** The heights that a baked figure reserves for its views. */
-export type ViewHeights = Record<'ring' | 'logs' | 'sequence', number>;
+export type ViewHeights = Record<'ring' | 'logs' | 'sequence', number> & { rows?: RowsRoom & { hasDrawing: boolean } };
 
 /** Each view is drawn in the size that it has in the figure, so that nothing moves when the figure takes over. */
 export function viewsOf(scene: Scene, figure: FigureOptions, heights: ViewHeights): View[] {
   const { ring, side, diagram } = paintersOf(scene, figure);
+  if (heights.rows) return [rowsView(scene, figure, heights.rows, [...side, ...diagram])];
   const shown = viewsIn(figure.show);
   const isPair = ring.length > 0 && side.length + diagram.length > 0;
   const status = !figure.compare && statusOf(scene, figure).length > 0 ? STATUS_HEIGHT : 0;
@@ -125,4 +135,19 @@ export function viewsOf(scene: Scene, figure: FigureOptions, heights: ViewHeight
     return { ...draw(painters, isPair ? BESIDE : ALONE, Math.max(own, tallest) - status), name, stacked };
   };
   return [viewOf('ring', ring), viewOf('logs', [...side, ...diagram])].filter(isDrawn);
+}
+
+/** The rows have the whole width, so any other views are below them. */
+function rowsView(
+  scene: Scene,
+  figure: FigureOptions,
+  room: NonNullable<ViewHeights['rows']>,
+  others: Painter[],
+): View {
+  const draw = (width: number, height: number) =>
+    column([posterRows(scene, width, height, room.hasDrawing), ...others.map((paint) => paint(width))], GAP);
+  if (figure.compare) return { ...draw(COMPARED, room['narrow-rows']), name: 'logs' };
+  const badges = statusOf(scene, figure).length;
+  const stacked = draw(STACKED, room['narrow-rows'] - badges * BADGE_LINE);
+  return { ...draw(ALONE, room.rows - Math.min(1, badges) * BADGE_LINE), name: 'logs', stacked };
 }

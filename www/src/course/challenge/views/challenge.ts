@@ -227,7 +227,7 @@ function figureOptionsFor(session: ChallengeSession | null): FigureOptions {
   const { show = can(session?.run ?? null, 'baseline') ? 'ring history' : 'ring logs', secret } =
     session?.challenge ?? {};
   // The Algorithm panel marks the rules that are off, which would give away a challenge's secret.
-  const views = viewsIn(`ring caption ${show}`).filter((view) => !(secret && view === 'algorithm'));
+  const views = viewsIn(`ring caption ${show}`).filter((view) => view !== 'rows' && !(secret && view === 'algorithm'));
   return { show: views.join(' '), controls: true, compare: false, loop: false, isLesson: true, start: null, end: null };
 }
 

@@ -9,7 +9,7 @@ const STARTS = [
   /(servers|seed|logs?|elect|timeouts?|split-vote|crash|restart|pause|partition|isolate|cut|add|remove|change) +([^a-z\s=]|[a-z]+-?\d|[b-z]\b|leader)/,
   /write +\S+ *:?=/,
   /wait +(\d|for|until)/,
-  /show +(ring|logs|caption|diagram|sequence|history)/,
+  /show +(rows|ring|logs|caption|diagram|sequence|history)/,
   /scenario +\w+-\w/,
   /button +["“]/,
   /[>＞》] *\S/,

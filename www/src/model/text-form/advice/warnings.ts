@@ -1,7 +1,7 @@
 // Lines that compile, but probably do not say what their author meant.
 
 import { MAX_SERVERS } from '../../../engine.js';
-import { VIEWS } from '../../figure/figure.js';
+import { excludedBy, VIEWS } from '../../figure/figure.js';
 import { optionsIn } from '../options.js';
 import { leaderChoice } from '../outline.js';
 import type { Line, Server } from '../parser/line.js';
@@ -66,7 +66,8 @@ export function optionWarnings(lines: readonly [number, string][]): string[] {
     if (last && last.value !== value && name !== 'allow') {
       const named = same.flatMap((one) => one.value.split(/\s+/));
       const views = VIEWS.filter((view) => named.includes(view)).join(' ');
-      const advice = name === 'show' ? `for all these views, write one line: show ${views}` : 'remove one of them';
+      const canCombine = name === 'show' && !named.flatMap(excludedBy).some((view) => named.includes(view));
+      const advice = canCombine ? `for all these views, write one line: show ${views}` : 'remove one of them';
       return `line ${line}: a later "${name}" line replaces this one; ${advice}`;
     }
     return name === 'show' && /^[^#/]*sequence\s+diagram/i.test(written)
