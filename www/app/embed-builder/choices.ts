@@ -1,17 +1,18 @@
 // What the user has chosen in the builder, and the figure that it makes.
 
 import { type Language, loadStrings } from '../../src/i18n/index.js';
+import { withOption } from '../../src/model/text-form/editing.js';
 import { optionsIn } from '../../src/model/text-form/options.js';
 import { type Annotations, isBlank } from '../../src/publish/captions/annotations.js';
 import type { Omission } from '../../src/publish/captions/auto-captions.js';
 import { loadModule } from '../../src/state/failure.js';
-import type { Source } from '../../src/state/sources/source.js';
+import { isTextFormInPlace, type Source } from '../../src/state/sources/source.js';
 import { ID_PATTERN } from '../../src/util/random-id.js';
 import { type Figure, formatFigure, parseFigure, RUN_OPTIONS } from '../embed/figure.js';
 import { type AnnotatedScenario, annotatedScenario, withRun } from './annotated-scenario.js';
 import { formatAnnotations, parseAnnotations } from './annotation-address.js';
 import { type Anchors, numbered, type Removal } from './caption-edits.js';
-import { NO_REST } from './options.js';
+import { type ClusterView, clusterViewOf, NO_REST, withClusterView } from './options.js';
 
 export type BuiltFigure = Figure & Partial<AnnotatedScenario>;
 
@@ -85,6 +86,26 @@ export function addressOf(choices: Choices, example: string): string | null {
   if (!figure || choices.source !== 'run') return figure && formatFigure(figure);
   const declined = choices.declinesTitle ? `&${DECLINES_TITLE}` : '';
   return formatFigure(figure) + formatAnnotations(choices.annotations) + declined + sandboxParts(choices);
+}
+
+/** The options of the figure, with those in the lines of its text. */
+const shownOptions = (choices: Choices, example: string): Attributes => ({
+  ...optionsOf(choices),
+  ...(choices.source === 'text' && optionsIn(choices.text ?? example)),
+});
+
+export const chosenClusterView = (choices: Choices, example: string): ClusterView | undefined =>
+  clusterViewOf(shownOptions(choices, example));
+
+/** The user has chosen Rows or Ring. A text gets the choice as its `show` line, unless it is JSON or a link. */
+export function chooseClusterView(choices: Choices, view: ClusterView, example: string): Partial<Choices> {
+  const options = withClusterView(shownOptions(choices, example), view);
+  if (choices.source !== 'text') return { options };
+  const { show = '' } = options;
+  const text = choices.text ?? example;
+  return isTextFormInPlace(text)
+    ? { text: withOption(text, 'show', show), textOptions: { ...choices.textOptions, show: undefined } }
+    : { textOptions: { ...choices.textOptions, show } };
 }
 
 export function runIdIn(hash: string): string | undefined {
@@ -176,6 +197,8 @@ export async function withCaptions(choices: Choices, language: Language, earlier
       : await withRun(sourceOf(earlier.run), until, (old) =>
           withEarlierEdits({ ...fresh, run }, { ...earlier, run: old }, t),
         ).catch(() => unmerged);
+    const view = clusterViewOf(earlier.options);
+    if (view) merged.options = withClusterView(merged.options, view);
     const inherited = { runId: choices.runId ?? earlier.runId, declinesTitle: earlier.declinesTitle };
     return { ...clean, choices: { ...choices, ...merged, ...inherited }, earlier };
   });

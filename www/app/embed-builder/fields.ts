@@ -11,7 +11,7 @@ export function segmented<T extends string>(
   name: string,
   legend: string,
   labels: Record<T, string>,
-  value: T,
+  value: T | undefined,
   onChange: (value: T) => void,
 ): TemplateResult {
   return html`

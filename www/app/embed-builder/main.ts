@@ -16,6 +16,8 @@ import {
   type BuiltFigure,
   type Choices,
   choicesFor,
+  chooseClusterView,
+  chosenClusterView,
   figureOf,
   sandboxAddress,
   withCaptions,
@@ -24,7 +26,7 @@ import { segmented, TYPING_MS } from './fields.js';
 import { FilmSection } from './film/section.js';
 import { form } from './form.js';
 import { FileBar, openingButton } from './html-file/bar.js';
-import { optionsForTitle, withView } from './options.js';
+import { type ClusterView, optionsForTitle, withView } from './options.js';
 import { type Output, outputView } from './output.js';
 import { PictureSection } from './picture/section.js';
 import { Preview, type ShowOptions } from './preview.js';
@@ -103,6 +105,11 @@ function type(text: string): void {
   clearTimeout(typing);
   typing = setTimeout(writeAddress, TYPING_MS);
   showPreview({ delayMs: TYPING_MS });
+}
+
+function chooseView(view: ClusterView): void {
+  if (choices.source === 'text' && choices.text === null) work.openText(firstExample());
+  edit(chooseClusterView(choices, view, firstExample()));
 }
 
 /** Back returns to the text that the example replaces. */
@@ -213,6 +220,14 @@ function draw(): void {
   };
   const box = textBox.view(choices.text ?? firstExample(), t.script, preview.problems);
   const address = sandboxAddress({ ...choices, runId: choices.runId ?? spareRunId });
+  const { rows, ring } = t.view;
+  const views = segmented(
+    'cluster-view',
+    t.clusterView,
+    { rows, ring },
+    chosenClusterView(choices, firstExample()),
+    chooseView,
+  );
   const editRun = { address, prepare: prepareEditRun };
   render(
     html`
@@ -221,7 +236,7 @@ function draw(): void {
         <div id="problems" class="problems" role="status">${preview.problems.map(({ severity, message }) => html`<p class=${severity}>${message}</p>`)}</div>
       </section>
       <section class="result" aria-label=${t.result} data-status=${preview.status}>
-        ${segmented('tab', t.result, t.tabs, tab, openTab)}
+        <div class="result-choices">${segmented('tab', t.result, t.tabs, tab, openTab)}${views}</div>
         ${tab === 'picture' ? picture.view(language) : nothing}
         <div class="output" ?hidden=${tab !== 'code'}>
           ${outputView({

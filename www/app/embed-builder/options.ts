@@ -1,6 +1,6 @@
 // The options `show` and `rest` of a figure, and when the page adds the view `title` by itself.
 
-import { VIEWS } from '../../src/model/figure/figure.js';
+import { excludedBy, VIEWS } from '../../src/model/figure/figure.js';
 import type { Attributes, Choices } from './choices.js';
 
 /** As the value of `rest`: the figure opens at its start. */
@@ -10,12 +10,25 @@ export type View = (typeof VIEWS)[number];
 
 export const viewsOf = ({ show }: Attributes): string[] => show?.split(/[\s,]+/) ?? [];
 
-/** The options with one view on or off. The only view stays. */
+/** The options with one view on or off. The only view stays, and one that is switched on clears those that it excludes. */
 export function withView(options: Attributes, view: View, isOn: boolean): Attributes {
   const shown = viewsOf(options);
   if (shown.includes(view) === isOn) return options;
-  const show = VIEWS.filter((one) => (one === view ? isOn : shown.includes(one))).join(' ');
+  const cleared: View[] = isOn ? excludedBy(view) : [];
+  const show = VIEWS.filter((one) => (one === view ? isOn : shown.includes(one) && !cleared.includes(one))).join(' ');
   return show ? { ...options, show } : options;
+}
+
+/** The two ways to draw the servers. */
+export type ClusterView = 'rows' | 'ring';
+
+export const clusterViewOf = (options: Attributes): ClusterView | undefined =>
+  viewsOf(options).find((view) => view === 'rows' || view === 'ring');
+
+/** Rows include the logs, so the ring that replaces them gets the view `logs`. All other views stay. */
+export function withClusterView(options: Attributes, view: ClusterView): Attributes {
+  const chosen = withView(options, view, true);
+  return view === 'ring' && clusterViewOf(options) === 'rows' ? withView(chosen, 'logs', true) : chosen;
 }
 
 /** The user has switched a view. */

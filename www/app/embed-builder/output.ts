@@ -73,6 +73,7 @@ export function outputView({
           poster,
           recorded,
           height: loaded.height,
+          rows: loaded.rows,
           appearance: appearanceOf(figure, language),
         })
       : '';

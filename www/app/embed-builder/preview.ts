@@ -13,6 +13,7 @@ import { type AllowRefusal, refusalOf } from './allow-fields.js';
 import { stepInRun } from './annotated-scenario.js';
 import type { BuiltFigure } from './choices.js';
 import { fitAboveBar } from './fit-preview.js';
+import { fitRows, type RowsFit } from './fit-rows.js';
 import { recordingOf } from './recording.js';
 import { type Problem, problemsOf } from './text/problems.js';
 
@@ -30,6 +31,7 @@ export interface Loaded {
   recorded: string | null;
   /** In pixels, in a blog column. */
   height: number;
+  rows: RowsFit | null;
   /** Why readers cannot make moves in this run. */
   allowRefusal: AllowRefusal | undefined;
 }
@@ -94,7 +96,7 @@ export class Preview {
       this.figure = figure;
       this.loaded = loaded;
       element?.classList.remove('loading');
-      this.#hasOwnHeight = Boolean(element?.hasAttribute('height'));
+      this.#hasOwnHeight = Boolean(element?.hasAttribute('height') || loaded?.rows);
       this.#fit();
       if (element) exposeAsRaft(element);
       // A figure that is sent to the moment at which it opens no longer offers Step by step.
@@ -199,6 +201,7 @@ export class Preview {
       });
       this.box.append(element);
     });
+    const rows = await fitRows(element);
     const [poster, recorded] = await Promise.all([element.poster(), recordingOf(figure)]);
     const height = Math.ceil(element.getBoundingClientRect().height);
     const { cluster, moments } = element;
@@ -217,6 +220,7 @@ export class Preview {
       lineMoments,
       recorded,
       height,
+      rows,
       allowRefusal: refusalOf(() => checkPlayable(cluster)),
     };
   }

@@ -47,7 +47,7 @@ const en = {
   allow: 'Let readers play',
   allowed: { crash: 'Crash', write: 'Write', read: 'Read', partition: 'Partition', snapshot: 'Snapshot' },
   allowRefusal: {
-    allowNeedsView: 'Readers need the views Cluster and Caption to play.',
+    allowNeedsView: 'Readers need the views Ring (or Rows) and Caption to play.',
     allowWithCompare: 'Readers cannot play a comparison, because a move changes only one run.',
     allowWithControls: 'This layout has its own actions.',
     allowWithWorkload: 'Readers cannot play a run with a workload, because the cluster never settles.',
@@ -65,7 +65,8 @@ const en = {
   views: 'Views',
   view: {
     title: 'Title',
-    ring: 'Cluster',
+    rows: 'Rows',
+    ring: 'Ring',
     logs: 'Logs',
     diagram: 'Space-time',
     sequence: 'Sequence',
@@ -97,6 +98,7 @@ const en = {
   light: 'Light',
   dark: 'Dark',
   width: 'Width of the preview',
+  clusterView: 'Layout of the servers',
   widths: { blog: 'Blog, 680 px', phone: 'Phone, 360 px' },
   code: 'Code',
   formats: { html: 'HTML', iframe: 'iframe', markdown: 'Markdown', image: 'Image' },
@@ -171,7 +173,7 @@ const zh: Strings = {
   allow: '允许读者操作',
   allowed: { crash: '宕机', write: '写入', read: '读取', partition: '网络分区', snapshot: '快照' },
   allowRefusal: {
-    allowNeedsView: '需要显示“集群”和“说明文字”视图，读者才能操作。',
+    allowNeedsView: '需要显示“环形”（或“分行”）和“说明文字”视图，读者才能操作。',
     allowWithCompare: '对比时读者不能操作：一次操作只能改变其中一次运行。',
     allowWithControls: '这种布局有自己的操作方式。',
     allowWithWorkload: '带 workload 的运行不能操作：请求不断，集群不会稳定下来。',
@@ -189,7 +191,8 @@ const zh: Strings = {
   views: '视图',
   view: {
     title: '标题',
-    ring: '集群',
+    rows: '分行',
+    ring: '环形',
     logs: '日志',
     diagram: '时空图',
     sequence: '时序图',
@@ -217,6 +220,7 @@ const zh: Strings = {
   light: '浅色',
   dark: '深色',
   width: '预览宽度',
+  clusterView: '节点的排列方式',
   widths: { blog: '博客 680 px', phone: '手机 360 px' },
   code: '代码',
   formats: { html: 'HTML', iframe: 'iframe', markdown: 'Markdown', image: '图片' },

@@ -57,3 +57,24 @@ test('the page warns of localhost, of a host without https://, and of sites that
   await expect.poll(() => code(page)).toContain('src="https://me.example.org/blog/raft/embed.html');
   await expect.poll(() => warning.count()).toBe(0);
 });
+
+test('Rows rewrites the text, and a frame gets the larger of the heights that its story needs', async () => {
+  const script = 'servers 9\nshow title ring logs caption\nelect S1\nwrite x = 1\n> Written.';
+  const { page, problems } = await site.visit(`embed-builder.html#${new URLSearchParams({ script })}`);
+  await page.getByRole('radio', { name: 'Rows' }).check();
+  await page.locator('.cm-line', { hasText: 'show title rows caption' }).waitFor();
+  const preview = page.locator('raft-playground[show~="rows"]:not(.loading)');
+  const heights = [];
+  for (const name of [/^Blog/, /^Phone/]) {
+    await page.getByRole('radio', { name }).check();
+    await expect.poll(async () => (await preview.locator('.rows-view').boundingBox())?.height).toBeGreaterThan(9 * 38);
+    heights.push(Number((await preview.boundingBox())?.height));
+  }
+  await page.getByRole('radio', { name: 'Code' }).check();
+  await page.getByRole('radio', { name: 'iframe' }).check();
+  await expect.poll(() => code(page)).toContain(`height="${Math.max(...heights)}"`);
+
+  await page.getByRole('radio', { name: 'Ring' }).check();
+  await expect.poll(() => code(page)).toContain('show=title+ring+logs+caption');
+  expect(problems).toEqual([]);
+});

@@ -62,6 +62,14 @@ async function watchTexts(page: Page): Promise<() => Promise<string[]>> {
   return () => texts.jsonValue();
 }
 
+test('a GIF of rows is as high as its story needs', async () => {
+  const { page } = await builder({ ...SHORT, script: `show rows caption\n${SCRIPT.replace('3', '9')}` });
+  const texts = await watchTexts(page);
+  const [first] = await decodeGif(page, (await saved(button(page, 'gif'))).bytes);
+  expect(Number(first?.height) / Number(first?.width)).toBeGreaterThan((9 * 38 + 100) / 680);
+  await expect(texts()).resolves.toEqual(expect.arrayContaining(['S9', 'Leader', 'x = 1']));
+});
+
 test('a GIF marks the columns that its logs have no room for', async () => {
   const writes = Array.from({ length: 12 }, (_, i) => `write account${i} = ${1000 + i}`).join('\n');
   const script = `servers 5\nelect S1\n${writes}\n> Written.\nwait 10ms\n> Later.`;

@@ -84,6 +84,7 @@ test('a run becomes a file that plays offline, and reopens with its captions', {
   await expect.poll(() => file.figure.locator('.figure-title').textContent()).toBe(`A ${MARKUP}`);
   await button(file.figure, 'Play').click();
   await caption(file.figure, 'x = 1');
+  await expect.poll(() => file.figure.getAttribute('show')).toBe('title rows caption');
 
   const again = await builder({});
   const [chooser] = await Promise.all([again.waitForEvent('filechooser'), button(again, 'Open a file').click()]);
@@ -93,7 +94,7 @@ test('a run becomes a file that plays offline, and reopens with its captions', {
   expect([...problems, ...file.problems]).toEqual([]);
 });
 
-test.for(['ring', 'logs', 'diagram', 'sequence', 'history', 'metrics', 'algorithm'])(
+test.for(['rows', 'ring', 'logs', 'diagram', 'sequence', 'history', 'metrics', 'algorithm'])(
   'the view %s plays',
   async (view) => {
     const html = await download(await builder({ script: `show ${view} caption\n${TEXT}` }));

@@ -10,6 +10,7 @@ import { readPalette } from '../../../src/ui/graphics/palette.js';
 import { sheetOf } from '../../../src/ui/sheet.js';
 import { createFigure } from '../../embed/figure.js';
 import type { BuiltFigure } from '../choices.js';
+import { fitRows } from '../fit-rows.js';
 import { FilmError } from './encoder.js';
 
 /** The figure is paused, but must look as it does in playback. */
@@ -29,7 +30,10 @@ export class OffscreenFigure {
   constructor({ attributes, ...rest }: BuiltFigure, width: number) {
     this.#keepsCaptions = rest.link !== undefined;
     // With `loop`, a run that has no script also has a story: its recorded steps.
-    this.#element = createFigure({ ...rest, attributes: { ...attributes, controls: 'none', loop: '' } });
+    this.#element = createFigure({
+      ...rest,
+      attributes: { ...attributes, controls: 'none', loop: '', 'data-film': '' },
+    });
     Object.assign(this.#box.style, { position: 'fixed', top: '0', right: '200vw', width: `${width}px` });
     this.#element.style.minBlockSize = '0';
     this.#box.inert = true;
@@ -73,6 +77,7 @@ export class OffscreenFigure {
       await waitForLayout(scheduler);
     }
     if (!this.#keepsCaptions) root.adoptedStyleSheets.push(sheetOf(AS_PLAYING));
+    await fitRows(element);
     // A poster waits for every view.
     await element.poster();
     element.pause();

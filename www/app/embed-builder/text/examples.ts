@@ -8,6 +8,7 @@ const PARTIAL_CUT = 'cut S4 S1; cut S4 S3; cut S4 S5; cut S5 S3; cut S5 S2';
 const EXAMPLES = [
   `Partition ¦ 网络分区
 servers 5
+show rows caption
 elect S1
 > S1 wins the election. ¦ > S1 当选 Leader。
 partition S1 S2 | S3 S4 S5
@@ -32,6 +33,7 @@ write x = 1
 > S1 replies once a majority stores x = 1. ¦ > 多数派保存 x = 1 后，S1 才响应客户端。`,
   `Failover ¦ 故障转移
 servers 3
+show rows caption
 elect S1
 write x = 1
 crash S1
@@ -49,7 +51,7 @@ highlight votes
 elect C
 > C times out first and wins term 2. ¦ > C 先超时，在任期 2 当选。`,
   `Log repair ¦ 日志修复
-show logs caption
+show rows caption
 rest 1
 logs 1 1 3 3 | 1 1 3 | 1 1 2 2 2
 > S2 lacks an entry, and S3 has three that conflict. ¦ > S2 缺少一个条目，S3 有三个冲突的条目。
@@ -58,6 +60,7 @@ wait 500ms
 > S1 becomes leader and makes both logs match its own. ¦ > S1 当选后，两者的日志都与它一致。`,
   `Stale read ¦ 过期读
 servers 3
+show rows caption
 elect S1
 write x = old
 isolate S1
@@ -93,6 +96,7 @@ change S3 S4 S5 nowait
 > Until the change is done, a write needs both majorities. ¦ > 变更完成之前，写入需要新旧两个多数派。`,
   `Behind a snapshot ¦ 落后于快照
 servers 3
+show rows caption
 allow crash
 button "Write and compact": write x = 1; snapshot S1 S2 ¦ button "写入并压缩": write x = 1; snapshot S1 S2
 elect S1

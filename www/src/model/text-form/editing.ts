@@ -25,6 +25,17 @@ export function withoutOption(text: string, name: string): string {
   return lines.join('\n');
 }
 
+/** Rewrites the line that sets an option, and keeps its comment. A text without such a line gets it as its first. */
+export function withOption(text: string, name: string, value: string): string {
+  const last = optionLines(text, name).at(-1);
+  if (!last) return `${name} ${value}\n${text}`;
+  const rewritten = (line: string) => line.replace(/\S.*?(?=\s+(#|\/\/)|$)/, () => `${name} ${value}`);
+  return text
+    .split(/\r\n?|\n/)
+    .map((line, at) => (at === last.line - 1 ? rewritten(line) : line))
+    .join('\n');
+}
+
 /**
  * For each line of a text, from 0, the moment that shows the state after it: a caption's number or a time. A highlight has the moment
  * of its caption, and a blank line or a comment that of the line above. A setting, an option or a button has none.

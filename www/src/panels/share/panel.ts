@@ -3,7 +3,7 @@ import type { ShareCommand } from '../../model/commands/share-command.js';
 import { errorText, loadModule } from '../../state/failure.js';
 import { rulesEverOffOnBranch } from '../../state/queries/modified.js';
 import { addressOf, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../state/sharing/addresses.js';
-import { embedHtml, embedPageUrl } from '../../state/sharing/embedding.js';
+import { embedHtml, embedPageUrl, suitsRows } from '../../state/sharing/embedding.js';
 import type { Mount } from '../../ui/panel.js';
 import { download, dragOut } from '../../util/download.js';
 import { fileName } from '../../util/file-name.js';
@@ -106,7 +106,10 @@ export const mount: Mount = (context) => {
         longLink: LONG_LINK,
         maxLink: MAX_LINK,
         embed: link === null ? null : embedOf(link),
-        builder: link !== null && store.state.home ? embedPageUrl(hashOf(link), store.state.home, runId) : null,
+        builder:
+          link !== null && store.state.home
+            ? embedPageUrl(hashOf(link), store.state.home, runId, suitsRows(cluster))
+            : null,
         isOnSite: window === window.top && link?.split('#')[0] === location.href.split('#')[0],
         formats: EXPORT_FORMATS,
         making: exporting,

@@ -1,4 +1,7 @@
 import { MAX_HASH } from '../../engine/formats/link.js';
+import type { Run } from '../../engine/run.js';
+import type { Action } from '../../model/index.js';
+import { markersOf } from '../queries/marker-feed.js';
 
 /** HTML that embeds the element. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
 export function embedHtml(src: string, controls: 'full' | 'mini', home: URL | null): string {
@@ -17,9 +20,29 @@ function scriptUrl(home: URL | null): string {
   return own?.src ?? 'raft-playground.js';
 }
 
+const LOG_ACTIONS: Action['type'][] = [
+  'propose',
+  'clientWrite',
+  'clientAppend',
+  'clientCas',
+  'clientDelete',
+  'snapshot',
+  'changeMembership',
+];
+
+/** Whether a post of the run up to its current step starts as rows. They show logs better, and the ring single cut links. */
+export function suitsRows(run: Run): boolean {
+  const { step } = run.frame().header;
+  const types = new Set(
+    markersOf(run).flatMap((one) => (one.event === 'acted' && one.step <= step ? one.data.type : [])),
+  );
+  return LOG_ACTIONS.some((type) => types.has(type)) && !types.has('cut') && !types.has('flap');
+}
+
 /** The Embed page of the site at `home`, which captions the run of a link (`#v1:…`), or says that it is too long. */
-export function embedPageUrl(link: string, home: URL, runId?: string): string {
-  const hash = link.length > MAX_HASH ? '#captions=auto' : `${link}&captions=auto${runId ? `&run=${runId}` : ''}`;
+export function embedPageUrl(link: string, home: URL, runId?: string, asRows = false): string {
+  const options = `${asRows ? '&show=rows+caption' : ''}${runId ? `&run=${runId}` : ''}`;
+  const hash = link.length > MAX_HASH ? '#captions=auto' : `${link}&captions=auto${options}`;
   return new URL(`embed-builder.html${hash}`, home).href;
 }
 

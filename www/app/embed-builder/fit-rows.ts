@@ -1,0 +1,37 @@
+// Gives a figure with the view `rows` the height that its story needs.
+
+import type { FigureViews } from '../../src/element/shell/figure-export.js';
+import { showsRows } from '../../src/model/figure/figure.js';
+import type { RaftPlayground } from '../../src/raft-playground.js';
+
+const PHONE = '360px';
+
+export interface RowsFit {
+  /** The larger of the figure's heights in its column and on a phone, for code that can name only one. */
+  height: number;
+  /** Whether the story needs more room than an element without `height` has. */
+  exceedsDefault: boolean;
+}
+
+/** The element must be ready. `null`: it has no rows, or a height of its own. */
+export async function fitRows(element: RaftPlayground): Promise<RowsFit | null> {
+  if (!showsRows(element.getAttribute('show')) || element.hasAttribute('height')) return null;
+  const { store } = element.figureViews as FigureViews;
+  const { roomOf } = await import('../../src/element/looks/rows-view.js');
+  const isOpening = () => store.state.compared?.run === null && !store.state.compared.state.fatal;
+  while (element.isConnected && isOpening()) await new Promise((resolve) => setTimeout(resolve, 20));
+  if (!element.isConnected) return null;
+  const byDefault = largerHeight(element);
+  const room = roomOf(store, element.hasAttribute('data-film'));
+  for (const [name, px] of Object.entries(room)) element.style.setProperty(`--raft-fit-${name}`, String(px));
+  const height = largerHeight(element);
+  return { height, exceedsDefault: height > byDefault };
+}
+
+function largerHeight(element: HTMLElement): number {
+  const heights = [PHONE, ''].map((width) => {
+    element.style.inlineSize = width;
+    return element.offsetHeight;
+  });
+  return Math.max(...heights);
+}
