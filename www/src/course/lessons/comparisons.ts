@@ -9,7 +9,7 @@ import type { Moment } from '../../model/figure/story.js';
 import { factLine, factOf, operationOf } from '../../model/lessons/comparison.js';
 import { type ComparisonViews, comparisonViews, viewOfFact } from '../../model/lessons/comparison-views.js';
 import { type Bilingual, type Comparison, type Lesson, versusOf } from '../../model/lessons/lesson.js';
-import { readData } from '../../panels/stage/facts.js';
+import { readData } from '../../ui/cluster/facts.js';
 import type { OpenedRun } from './check.js';
 
 /** Collects what one side shows while its run is played. */

@@ -8,7 +8,7 @@ import { newestServer } from '../../model/cluster/newest.js';
 import { type FrameMessage, type FrameServer, KIND_NAMES, type LogEntryView } from '../../model/index.js';
 import { type GivenLogs, isGivenEntry } from '../../model/logs/given-logs.js';
 import { LETTER, type Mark, type Overwritten } from '../../model/logs/log-cells.js';
-import { describeWindow } from '../../panels/logs/labels.js';
+import { describeWindow } from '../../ui/logs/labels.js';
 import { languageIn } from '../../util/language.js';
 import { shorten } from '../../util/shorten.js';
 import { WORDS, type Words } from './words.js';

@@ -2,7 +2,7 @@ import type { RunState } from '../../engine/run.js';
 import { isSafetyRule } from '../../model/cluster/rules.js';
 import { appearance, type FrameServer, type RuleName } from '../../model/index.js';
 import { entryIn } from '../../model/logs/entry-history.js';
-import type { LogHistory } from './log-history.js';
+import type { LogHistory } from '../../ui/logs/log-history.js';
 
 /** By server: the first entry that conflicts with the log of `reference`. */
 export function firstConflicts(run: RunState, reference: FrameServer, history: LogHistory): Map<number, number | null> {

@@ -3,6 +3,7 @@
 import type { CoreStrings } from '../../i18n/index.js';
 import { hasClient } from '../../model/figure/highlight.js';
 import type { ClientFact } from '../../model/stage-facts.js';
+import { abridged } from '../../ui/graphics/abridge.js';
 import { n } from '../../ui/graphics/marks.js';
 import type { Colour } from '../../ui/graphics/palette.js';
 import { outcomeText, requestText, valueText } from '../../ui/request-text.js';
@@ -11,7 +12,6 @@ import { most, unique } from './lists.js';
 import { factsBelow, type Note, wrapNote } from './notes.js';
 import { type Pen, SMALL } from './pen.js';
 import type { Cast, Plan } from './plan.js';
-import { shortAmong } from './short.js';
 import type { Sample } from './survey.js';
 import { wordsOf } from './words.js';
 
@@ -100,11 +100,11 @@ function drawClient(pen: Pen, plan: Plan, facts: Facts, name: string, y: number)
   pen.dot(x + 5, y - 3.2, 2.7, icon);
   pen.path(`M${x} ${y + 5.5}a5 5 0 0 1 10 0z`, icon);
   const labels = clients.map((one) => labelOf(one, plan));
-  pen.text(shortAmong(labelOf(name, plan), labels, fits(requestX - x - ICON - 4, font)), x + ICON, y, { size: font });
+  pen.text(abridged(labelOf(name, plan), fits(requestX - x - ICON - 4, font), labels), x + ICON, y, { size: font });
   if (!client) return;
 
   const requests = facts.clients.map((one) => requestOf(one, t));
-  const request = shortAmong(requestOf(client, t), requests, fits((isBroken ? width : serverX - 16) - requestX, font));
+  const request = abridged(requestOf(client, t), fits((isBroken ? width : serverX - 16) - requestX, font), requests);
   const px = pen.text(request, requestX, y, { size: font, fill: 'ink' });
   const [from, lower] = isBroken ? [requestX, y + SENTENCE] : [requestX + px + 4, y];
   pen.path(`M${n(from)} ${lower + 0.5}h${n(serverX - 8 - from)}`, { stroke: 'line-strong' });
@@ -114,7 +114,7 @@ function drawClient(pen: Pen, plan: Plan, facts: Facts, name: string, y: number)
 
   const values = facts.clients.map(({ operation }) => valueText(operation.value, Infinity));
   const fitsAnswer = (value: string) => fits(width - answerX - 12, SMALL)(answerOf(client, t, value));
-  const answer = answerOf(client, t, shortAmong(valueText(client.operation.value, Infinity), values, fitsAnswer));
+  const answer = answerOf(client, t, abridged(valueText(client.operation.value, Infinity), fitsAnswer, values));
   const answerPx = measure(answer, SMALL) + 12;
   const fill = colourOf(client);
   pen.box(answerX, lower - 8, answerPx, 17, 8.5, { fill, fillOpacity: 0.12 });

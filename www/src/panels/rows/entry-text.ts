@@ -2,7 +2,7 @@
 
 import type { LogEntryView } from '../../model/index.js';
 import type { Measure } from '../../ui/graphics/measure.js';
-import { twoLines } from '../logs/labels.js';
+import { twoLines } from '../../ui/logs/labels.js';
 import { most } from './lists.js';
 import { SMALL } from './pen.js';
 

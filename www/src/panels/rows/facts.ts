@@ -15,10 +15,10 @@ import { LinkHistory } from '../../model/reach/link-history.js';
 import { type ClientFact, isLossy, isSlow, type Quorums, qualityOf, usualQuality } from '../../model/stage-facts.js';
 import { markersOf } from '../../state/queries/marker-feed.js';
 import { QuorumFinder } from '../../state/queries/quorum-finder.js';
+import { findPartitionGroups, snapshotProgress, snapshotsWritten } from '../../ui/cluster/facts.js';
 import { describeServer, type ServerDescription } from '../../ui/describe-server.js';
-import { progressOf } from '../logs/read.js';
-import { findSnapshotState, stateText } from '../logs/snapshots.js';
-import { findPartitionGroups, snapshotProgress, snapshotsWritten } from '../stage/facts.js';
+import { progressOf } from '../../ui/logs/read.js';
+import { findSnapshotState, stateText } from '../../ui/logs/snapshots.js';
 import { range, unique } from './lists.js';
 import { wordsOf } from './words.js';
 

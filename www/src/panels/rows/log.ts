@@ -2,13 +2,13 @@
 
 import { quorumSize } from '../../model/cluster/majority.js';
 import { reveals } from '../../model/figure/highlight.js';
+import { abridged } from '../../ui/graphics/abridge.js';
 import { hatchLines } from '../../ui/graphics/hatching.js';
 import { type Column, type Slot, widthOf } from './columns.js';
 import { type EntryText, fontOf, GAP, linesOf, pairOf, tabPx } from './entry-text.js';
 import type { ServerFacts } from './facts.js';
 import { range, unique } from './lists.js';
 import { edgeOf, type Pen, SMALL, tintOf } from './pen.js';
-import { shortAmong } from './short.js';
 import type { Step } from './step.js';
 import { wordsOf } from './words.js';
 
@@ -103,7 +103,7 @@ function drawSlot(pen: Pen, step: Step, slot: Slot, column: Column, area: Area, 
   const oneLine = (own: EntryText) => {
     const [line, value] = [linesOf(own, plan).join(' '), pairOf(own)?.[1]];
     const forms = value && plan.form !== 'value' ? [line, own.text, `… = ${value}`, `…=${value}`] : [line];
-    return forms.find(fits(SMALL)) ?? shortAmong(line, texts, fits(SMALL));
+    return forms.find(fits(SMALL)) ?? abridged(line, fits(SMALL), texts);
   };
 
   if (entry && cell.kind === 'entry') {
@@ -118,7 +118,7 @@ function drawSlot(pen: Pen, step: Step, slot: Slot, column: Column, area: Area, 
       const size = isUpper || struck ? SMALL : fontOf(entry, lines.length, plan);
       const lineY = isUpper ? y - lift : y + i * lift;
       const fill = isUpper || entry.kind === 'noop' ? 'muted' : 'ink';
-      pen.text(shortAmong(line, texts, fits(size)), x, lineY, { anchor: 'middle', size, fill });
+      pen.text(abridged(line, fits(size), texts), x, lineY, { anchor: 'middle', size, fill });
     }
   } else fill(pen, area, { stroke: 'line' }, 0.5);
 

@@ -4,13 +4,13 @@ import { TIMER } from '../../engine/frame.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { countVoters } from '../../model/cluster/majority.js';
 import { type Detail, hasServer, reveals } from '../../model/figure/highlight.js';
+import { abridged } from '../../ui/graphics/abridge.js';
 import type { Measure } from '../../ui/graphics/measure.js';
 import type { Colour } from '../../ui/graphics/palette.js';
 import { wrapped } from '../../ui/graphics/text.js';
 import { type Facts, isCampaigning, leadsOrCampaigns, type ServerFacts } from './facts.js';
 import { groupsOf, most, unique } from './lists.js';
 import { SMALL } from './pen.js';
-import { shortAmong } from './short.js';
 import { listOf, wordsOf } from './words.js';
 
 export interface Note {
@@ -52,7 +52,7 @@ export function notesOf(server: ServerFacts, facts: Facts, subjects: Subjects): 
   };
   const stateOf = (key: string): Note => {
     const textOf = ({ state }: ServerFacts) => (statePrefix ?? `${key} = `) + (state.get(key) || '""');
-    const text = shortAmong(textOf(server), facts.servers.map(textOf), (one) => measure(one, SMALL) <= MAX_STATE_PX);
+    const text = abridged(textOf(server), (one) => measure(one, SMALL) <= MAX_STATE_PX, facts.servers.map(textOf));
     return { text, fill: shows('state') ? 'accent' : 'ink', isState: true, isOptional: !shows('state') };
   };
   const showsVotes = shows('votes') || !subjects.hasLog;
@@ -147,7 +147,7 @@ function stateTexts({ servers, keys: used, highlight }: Facts, { t, stateKeys }:
   return groupsOf(running, ({ state }) => JSON.stringify([...state].sort()))
     .sort((a, b) => isMeant(b) - isMeant(a))
     .map((group) => {
-      const pairs = pairsOf(group[0]).map((pair) => shortAmong(pair, all, ({ length }) => length <= 44));
+      const pairs = pairsOf(group[0]).map((pair) => abridged(pair, ({ length }) => length <= 44, all));
       const values = [...pairs, ...(pairs.length < group[0].state.size ? ['…'] : [])].join(words.comma);
       return words.appliedBy(group.length < servers.length ? namesOf(group, t) : null, values || words.nothing);
     });

@@ -6,7 +6,7 @@ import { reveals } from '../../model/figure/highlight.js';
 import type { Measure } from '../../ui/graphics/measure.js';
 import { fittedNames } from '../../ui/graphics/names.js';
 import type { Palette } from '../../ui/graphics/palette.js';
-import { aliasOf } from '../logs/read.js';
+import { aliasOf } from '../../ui/logs/read.js';
 import { type BelowPlan, planBelow } from './below.js';
 import { type CellStyle, type EntryText, linesOf, pairOf, wholePx } from './entry-text.js';
 import { leadsOrCampaigns, type RowsScene, type ServerFacts } from './facts.js';

@@ -3,9 +3,9 @@
 import { hasMessage, reveals, targetsOf } from '../../model/figure/highlight.js';
 import { type FrameMessage, KIND_NAMES } from '../../model/index.js';
 import { LOSS_SHOWN_MS } from '../../model/stage-facts.js';
+import { isRoutine, messagesAtRest } from '../../ui/cluster/at-rest.js';
 import { n } from '../../ui/graphics/marks.js';
 import type { Colour } from '../../ui/graphics/palette.js';
-import { isRoutine, messagesAtRest } from '../stage/at-rest.js';
 import { isCampaigning, type Link, leadsOrCampaigns } from './facts.js';
 import { groupsOf, unique } from './lists.js';
 import type { Pen } from './pen.js';

@@ -2,8 +2,8 @@
 
 import { countVoters, type VoterCount } from '../../model/cluster/majority.js';
 import { hasServer, reveals } from '../../model/figure/highlight.js';
-import { cutTo } from '../../ui/graphics/measure.js';
-import { shapeOf, signOf } from '../stage/marks/server-shapes.js';
+import { shapeOf, signOf } from '../../ui/cluster/server-shapes.js';
+import { abridged } from '../../ui/graphics/abridge.js';
 import { leadsOrCampaigns, type ServerFacts } from './facts.js';
 import { drawBallots, drawLog } from './log.js';
 import { flowNotes, NOTE_GAP, type Note, notesOf, widthOfNotes } from './notes.js';
@@ -37,7 +37,11 @@ export function drawShape(pen: Pen, { initials }: Plan, { id, look, description 
 /** The place of a server that joins later. */
 export function drawAbsent(pen: Pen, { shapeX, whoX, width, measure, t }: Plan, id: number): void {
   pen.dot(shapeX, 0, RADIUS, { stroke: 'line', strokeWidth: 1.4 });
-  pen.text(cutTo(`${t.serverName(id)} · ${wordsOf(t).absent}`, width - whoX, SMALL, measure), whoX, 0);
+  pen.text(
+    abridged(`${t.serverName(id)} · ${wordsOf(t).absent}`, (text) => measure(text, SMALL) <= width - whoX),
+    whoX,
+    0,
+  );
 }
 
 export function drawRow(pen: Pen, step: Step, server: ServerFacts): void {
@@ -54,7 +58,7 @@ export function drawRow(pen: Pen, step: Step, server: ServerFacts): void {
   const isBold = leadsOrCampaigns(server);
   const fill = description.role === plan.t.role.follower ? 'ink' : description.colour;
   const roomPx = (isTiered ? width - whoX - measure(term, SMALL) - 7 : plan.whoPx - 2) - namePx;
-  const role = cutTo(description.role, roomPx, 12, (text, size) => measure(text, size, isBold));
+  const role = abridged(description.role, (text) => measure(text, 12, isBold) <= roomPx);
   pen.text(plan.names[id - 1] ?? '', whoX, roleY, { size: 12, isBold: true, fill: 'ink' });
   const px = pen.text(role, whoX + namePx, roleY, { size: 12, isBold, fill });
   pen.text(term, isTiered ? whoX + namePx + px + 7 : whoX, isTiered ? roleY : 8);

@@ -1,9 +1,9 @@
 // The view `rows` as marks. The page, posters, pictures and films only paint them.
 
+import { timerOf } from '../../ui/cluster/server-shapes.js';
 import { THEME } from '../../ui/graphics/mark-view.js';
 import type { Mark } from '../../ui/graphics/marks.js';
 import { measure } from '../../ui/graphics/text.js';
-import { timerOf } from '../stage/marks/server-shapes.js';
 import { describeRest, describeRow } from './describe.js';
 import type { RowsScene } from './facts.js';
 import { drawLegend, TIMER_PAINT } from './legend.js';

@@ -1,11 +1,8 @@
-// Reads ahead what a story will show, so that its rows can be planned once.
-
-import { displayOf } from '../../model/figure/display.js';
-import { captionHighlights, type Highlight, reveals, targetsOf } from '../../model/figure/highlight.js';
-import { endOf, type Moment, momentAt, type Story, startOf } from '../../model/figure/story.js';
+import { reveals, targetsOf } from '../../model/figure/highlight.js';
+import { endOf, momentAt, type Story, startOf } from '../../model/figure/story.js';
 import { markersOf } from '../../state/queries/marker-feed.js';
-import { labelsInPost } from '../logs/post/story.js';
-import { describeShown } from '../logs/read.js';
+import { describeShown } from '../../ui/logs/read.js';
+import { highlightOf, labelsInPost } from '../../ui/logs/step-context.js';
 import type { EntryText } from './entry-text.js';
 import { type Facts, type RowsScene, readFacts } from './facts.js';
 import { groupsOf, unique } from './lists.js';
@@ -28,21 +25,18 @@ export function surveyOf(scene: RowsScene): Sample[] {
   const { run, story, highlight, t } = scene;
   const { header, servers } = run.frame();
   if (!story || story.branch !== header.branch || endOf(story).step > header.headStep) return [];
-  const captions = captionHighlights(displayOf(run));
-  const highlightOf = (moment: Moment | undefined): Highlight =>
-    (moment && (captions[moment.number - 1] ?? moment.highlight)) ?? [];
   // A detail that no caption has comes from an attribute or a mention. It gets room at every caption.
-  const ofCaptions = story.moments.flatMap(highlightOf);
+  const ofCaptions = story.moments.flatMap((moment) => highlightOf(run, moment));
   const standing = targetsOf(highlight, 'detail').filter(({ name }) => !reveals(ofCaptions, name));
   const key = JSON.stringify([t.tag, standing, servers.map(({ id }) => t.serverName(id))]);
   const known = surveys.get(story);
   const byKey = known?.run === run ? known.byKey : new Map<string, Sample[]>();
   surveys.set(story, { run, byKey });
   if (!byKey.has(key)) {
-    const stops = story.stops.map((stop) => ({ step: stop.step, own: highlightOf(stop), isStop: true }));
+    const stops = story.stops.map((stop) => ({ step: stop.step, own: highlightOf(run, stop), isStop: true }));
     const { rest } = story;
     if (rest && !stops.some(({ step }) => step === rest.step))
-      stops.push({ step: rest.step, own: highlightOf(momentAt(story, rest)), isStop: true });
+      stops.push({ step: rest.step, own: highlightOf(run, momentAt(story, rest)), isStop: true });
     const others = changesIn(scene, story).map((step) => ({ step, own: [], isStop: story.stops.length === 0 }));
     const samples = [...others, ...stops]
       .sort((a, b) => a.step - b.step)

@@ -6,7 +6,7 @@ import { type Highlight, hasClient, hasServer } from '../../model/figure/highlig
 import type { Story } from '../../model/figure/story.js';
 import { type FrameServer, isSpare } from '../../model/index.js';
 import type { ClientFact, Loss } from '../../model/stage-facts.js';
-import type { MessageFilter } from './at-rest.js';
+import type { MessageFilter } from '../../ui/cluster/at-rest.js';
 import { countsVoters } from './voters/room.js';
 
 /** The servers that have joined by the end of the run, if any is still to join. Their seats are kept from the start. */

@@ -12,7 +12,7 @@ import { appearance } from '../../model/index.js';
 import { isInventedCommit } from '../../model/logs/given-logs.js';
 import type { Overwritten } from '../../model/logs/log-cells.js';
 import type { Arrow } from '../../panels/diagram/history.js';
-import { findPartitionGroups } from '../../panels/stage/facts.js';
+import { findPartitionGroups } from '../../ui/cluster/facts.js';
 import { describeServer } from '../../ui/describe-server.js';
 import { languageIn } from '../../util/language.js';
 import type { Scene } from './view.js';

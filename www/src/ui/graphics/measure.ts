@@ -1,4 +1,3 @@
-import { shortened } from '../../util/shorten.js';
 import { measure } from './text.js';
 
 /** The width of a text in pixels. */
@@ -33,10 +32,4 @@ export function measureInPost(element: Element): Measure {
   if (getComputedStyle(element).fontFamily.startsWith('system-ui, sans-serif')) return measure;
   const inFont = measureIn(element);
   return (...text) => Math.max(measure(...text), inFont(...text));
-}
-
-/** A text, or as much of it as fits, with "…". */
-export function cutTo(text: string, px: number, size: number, widthOf: Measure): string {
-  const fits = (part: string) => widthOf(part, size) <= px;
-  return fits(text) ? text : (shortened(text, fits) ?? '…');
 }

@@ -2,8 +2,8 @@
 
 import type { CoreStrings } from '../../../i18n/index.js';
 import type { LogRow } from '../../../model/logs/log-cells.js';
+import { snapshotForms } from '../../../ui/logs/snapshots.js';
 import { contains, type Span } from '../axis.js';
-import { snapshotForms } from '../snapshots.js';
 import type { StepNeeds } from './needs.js';
 import {
   type ColumnForm,

@@ -2,11 +2,11 @@
 
 import { reveals } from '../../../model/figure/highlight.js';
 import { type LogState, type Mark, markedIndexes, revealedMarks } from '../../../model/logs/log-cells.js';
+import { abridged } from '../../../ui/graphics/abridge.js';
 import { type Key, keysOf, sampleTerm, TRACE_KEYS } from '../../../ui/log-keys.js';
-import { abridged } from './abridge.js';
+import type { StepContext } from '../../../ui/logs/step-context.js';
 import { EDGE_PX, LEGEND_LINES, LETTER_PX, type LogsLayout, SMALL } from './plan.js';
 import type { DrawnRow } from './step.js';
-import type { StepContext } from './story.js';
 
 const ITEM_GAP = 10;
 const TIGHT_GAP = 7;

@@ -5,17 +5,10 @@ import { newestServer } from '../../../model/cluster/newest.js';
 import { hasEntry } from '../../../model/figure/highlight.js';
 import type { FrameServer } from '../../../model/index.js';
 import { cellsOf, type LogRow, revealedMarks } from '../../../model/logs/log-cells.js';
-import type { LogHistory } from '../log-history.js';
-import { readLogs } from '../read.js';
-import {
-  addEntry,
-  columnAt,
-  type StepContext,
-  type StoryColumn,
-  type StoryLogs,
-  type Subjects,
-  subjectsAt,
-} from './story.js';
+import type { LogHistory } from '../../../ui/logs/log-history.js';
+import { readLogs } from '../../../ui/logs/read.js';
+import type { StepContext } from '../../../ui/logs/step-context.js';
+import { addEntry, columnAt, type StoryColumn, type StoryLogs, type Subjects, subjectsAt } from './story.js';
 
 /** This many columns are read on each side of a wanted one, which is more than a window has. */
 const REACH = 40;

@@ -7,13 +7,14 @@ import { drawnServers, readMembership } from '../../../model/cluster/membership.
 import { reveals } from '../../../model/figure/highlight.js';
 import { endOf, type Story } from '../../../model/figure/story.js';
 import { type Measure, measureInPost } from '../../../ui/graphics/measure.js';
+import { LogHistory } from '../../../ui/logs/log-history.js';
+import { logsKey } from '../../../ui/logs/read.js';
+import { contextAt, type StepContext } from '../../../ui/logs/step-context.js';
 import type { PanelContext, RunPanel } from '../../../ui/panel.js';
 import { dispatch } from '../../../ui/view.js';
 import { hasModifier, isComposing } from '../../../util/key-event.js';
 import { contains, isDense, type Span } from '../axis.js';
 import { indexOfCell, type Place, placeAfterKey } from '../keys.js';
-import { LogHistory } from '../log-history.js';
-import { logsKey } from '../read.js';
 import { fitLogs } from './fit.js';
 import { placeLegend } from './legend.js';
 import { needsAt } from './needs.js';
@@ -28,7 +29,7 @@ import {
   windowFrom,
 } from './plan.js';
 import { type DrawnLogs, logsAt } from './step.js';
-import { contextAt, readStoryLogs, type StepContext, type StoryLogs, standingMarks } from './story.js';
+import { readStoryLogs, type StoryLogs, standingMarks } from './story.js';
 import { legendItem, tableOf } from './table.js';
 
 /** How far the logs are scrolled for each column. */

@@ -1,11 +1,11 @@
 // Lays out the logs of a post, for its figure, its poster and its pictures. fit.ts adapts the layout to a step.
 
+import { abridged, OMITTED } from '../../../ui/graphics/abridge.js';
 import type { Measure } from '../../../ui/graphics/measure.js';
 import { fittedNames } from '../../../ui/graphics/names.js';
 import { wrapped } from '../../../ui/graphics/text.js';
+import { linesOfLabel } from '../../../ui/logs/labels.js';
 import type { Span } from '../axis.js';
-import { linesOfLabel } from '../labels.js';
-import { abridged, OMITTED } from './abridge.js';
 import type { StoryColumn, StoryEntry, StoryLogs } from './story.js';
 
 /** The size of terms, struck commands, indexes and the legend. */

@@ -14,11 +14,12 @@ import {
   type Mark,
   revealedMarks,
 } from '../../../model/logs/log-cells.js';
+import { abridged, OMITTED } from '../../../ui/graphics/abridge.js';
+import type { LogHistory } from '../../../ui/logs/log-history.js';
+import { readLogs } from '../../../ui/logs/read.js';
+import { snapshotForms } from '../../../ui/logs/snapshots.js';
+import { labelsInPost, type StepContext } from '../../../ui/logs/step-context.js';
 import type { Span } from '../axis.js';
-import type { LogHistory } from '../log-history.js';
-import { readLogs } from '../read.js';
-import { snapshotForms } from '../snapshots.js';
-import { abridged, OMITTED } from './abridge.js';
 import { type LegendItem, legendOf } from './legend.js';
 import {
   cellPxOf,
@@ -36,7 +37,6 @@ import {
   termPx,
   widthAt,
 } from './plan.js';
-import { labelsInPost, type StepContext } from './story.js';
 
 /** Lines of text around a center, which is relative to the corner of their cell. */
 export interface CellText {

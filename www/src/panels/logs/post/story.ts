@@ -1,18 +1,17 @@
 // Reads what the logs of a post contain during its whole story, and which indexes each caption is about.
 
 import type { Run, RunState } from '../../../engine/run.js';
-import type { CoreStrings } from '../../../i18n/index.js';
 import { serverNames } from '../../../i18n/named.js';
 import { drawnServers, type MemberStatus, readMembership } from '../../../model/cluster/membership.js';
 import { isOldLeader, newestServer } from '../../../model/cluster/newest.js';
-import { displayOf } from '../../../model/figure/display.js';
-import { captionHighlights, type Highlight, hasEntry, reveals, targetsOf } from '../../../model/figure/highlight.js';
-import { endOf, type Moment, momentAt, type Position, type Story, startOf } from '../../../model/figure/story.js';
+import { type Highlight, hasEntry, reveals, targetsOf } from '../../../model/figure/highlight.js';
+import { endOf, momentAt, type Story, startOf } from '../../../model/figure/story.js';
 import type { LogEntryView } from '../../../model/index.js';
 import type { GivenLogs } from '../../../model/logs/given-logs.js';
 import { conflictOf, type Mark, markedIndexes, revealedMarks } from '../../../model/logs/log-cells.js';
 import { describeLogRow } from '../../../ui/describe-server.js';
-import { aliasOf, describeShown, progressOf } from '../read.js';
+import { aliasOf, describeShown, progressOf } from '../../../ui/logs/read.js';
+import { contextAt, highlightOf, isNamedIn, labelsInPost, type StepContext } from '../../../ui/logs/step-context.js';
 
 /** At one step, this many entries are read from the end of each log, and as many from each highlighted range. */
 const MAX_ENTRIES = 128;
@@ -50,41 +49,6 @@ export interface StoryLogs {
   /** For each caption, what `subjectsAt` wants. */
   captions: readonly { step: number; wanted: readonly number[] }[];
 }
-
-/** What a step is shown with. */
-export interface StepContext {
-  t: CoreStrings;
-  highlight: Highlight;
-  given: GivenLogs | undefined;
-  /** The text of its caption. */
-  caption: string;
-  /** See `newsSince`. */
-  since: number | undefined;
-  /** A picture says what each snapshot holds, also without a highlight. */
-  showsSnapshots?: boolean;
-  /** A picture has a table of the highlighted indexes. */
-  listsIndexes?: boolean;
-}
-
-export function contextAt(story: Story | null, position: Position, highlight: Highlight, t: CoreStrings): StepContext {
-  const moment = story && momentAt(story, position);
-  const caption = moment ? t.words(moment.text) : '';
-  return { t, highlight, given: story?.given, caption, since: newsSince(story, position) };
-}
-
-/**
- * What has happened after this step is news: that of the caption before the one that is shown, or between two captions the last
- * one. The story of a reader's move has no captions, and all of it is news.
- */
-function newsSince(story: Story | null, position: Position): number | undefined {
-  if (story?.moments.length === 0 && startOf(story).step > 0) return startOf(story).step;
-  const now = story && momentAt(story, position);
-  if (!now) return undefined;
-  return position.step >= (now.outdatedAt ?? Infinity) ? now.step : story.moments[now.number - 2]?.step;
-}
-
-const highlightOf = (run: Run, moment: Moment | null | undefined): Highlight =>
-  (moment && (captionHighlights(displayOf(run))[moment.number - 1] ?? moment.highlight)) ?? [];
 
 /** The letters that the figure shows now although its caption does not ask for them. They are taken to be at every caption. */
 export function standingMarks(run: Run, story: Story | null, highlight: Highlight): Mark[] {
@@ -204,21 +168,6 @@ export function addEntry(
   const added = entries.get(key) ?? { term, kind, labels, isNamed: false, isOverwritten: false };
   entries.set(key, added);
   return added;
-}
-
-/** An entry's text and its shorter forms. There is none if it only repeats the term, nor for a no-op among given entries. */
-export const labelsInPost = (
-  { term, kind }: LogEntryView,
-  labels: readonly string[] | undefined,
-  given: GivenLogs | undefined,
-): string[] => (given && kind === 'noop' ? [] : (labels ?? []).filter((label) => label && label !== String(term)));
-
-/** Whether a caption has the command, with or without spaces and quotes around its sign. */
-export function isNamedIn(caption: string, { kind, text }: LogEntryView): boolean {
-  if (kind !== 'command' || !caption) return false;
-  const command = text.replace(/=$/, '');
-  const parts = command ? caption.replace(/\s*=\s*["“]?/g, '=').split(command) : [];
-  return parts.some((after, i) => i > 0 && !/^\w/.test(after) && !/\w$/.test(parts[i - 1] ?? ''));
 }
 
 /** The indexes that a step is about. */

@@ -15,8 +15,8 @@ import {
 } from '../../../model/index.js';
 import type { DesignLabels } from '../../../model/stage-facts.js';
 import { isOffered } from '../../../moves/staging/offer.js';
+import { findPartitionGroups } from '../../../ui/cluster/facts.js';
 import type { MenuContent, MenuItem } from '../../../ui/controls/menu.js';
-import { findPartitionGroups } from '../facts.js';
 
 const DELAY_MS = 50;
 

@@ -1,8 +1,8 @@
 // Shortens the keys and values of one drawing, so that different ones never look equal.
 
 import type { ClientFact } from '../../../model/stage-facts.js';
+import type { StageData } from '../../../ui/cluster/facts.js';
 import { shorten } from '../../../util/shorten.js';
-import type { StageData } from '../facts.js';
 
 /** Returns a text whole, or with about `length` characters. Both ends stay, so that a cut number reads as no other. */
 export type Abbreviate = (text: string, length: number) => string;

@@ -2,10 +2,11 @@
 
 import { drawnServers, readMembership } from '../../../model/cluster/membership.js';
 import { reveals } from '../../../model/figure/highlight.js';
-import { commitsOf } from '../../../panels/logs/commits.js';
-import { linesOfLabel } from '../../../panels/logs/labels.js';
-import { contextAt, readStoryLogs } from '../../../panels/logs/post/story.js';
+import { readStoryLogs } from '../../../panels/logs/post/story.js';
 import { measure } from '../../../ui/graphics/text.js';
+import { commitsOf } from '../../../ui/logs/commits.js';
+import { linesOfLabel } from '../../../ui/logs/labels.js';
+import { contextAt } from '../../../ui/logs/step-context.js';
 import { chip, isDrawn } from '../blocks.js';
 import { drawRequests } from '../clients.js';
 import type { Scene } from '../view.js';

@@ -2,7 +2,6 @@
 
 import { reveals } from '../../../model/figure/highlight.js';
 import { LETTER, type Mark as LogMark, roleLetter } from '../../../model/logs/log-cells.js';
-import { struckParts } from '../../../panels/logs/labels.js';
 import { type LegendItem, type PlacedLegend, SAMPLE_GAP, STRUCK_SAMPLE } from '../../../panels/logs/post/legend.js';
 import {
   cellPxOf,
@@ -24,6 +23,7 @@ import {
 import { hatchLines } from '../../../ui/graphics/hatching.js';
 import { box, type Mark, n, type PathMark, path } from '../../../ui/graphics/marks.js';
 import { measure } from '../../../ui/graphics/text.js';
+import { struckParts } from '../../../ui/logs/labels.js';
 import { moved } from '../blocks.js';
 import { LIGHT, tintOf } from '../colours.js';
 import { BOLD, label, QUIET, type Scene } from '../view.js';

@@ -3,10 +3,10 @@
 import { hasEntry } from '../../../model/figure/highlight.js';
 import type { LogWindow } from '../../../model/index.js';
 import { isGivenEntry } from '../../../model/logs/given-logs.js';
-import { describeEntry } from '../../../panels/logs/labels.js';
-import type { LogHistory } from '../../../panels/logs/log-history.js';
-import { abridged } from '../../../panels/logs/post/abridge.js';
+import { abridged } from '../../../ui/graphics/abridge.js';
 import { widthOf } from '../../../ui/graphics/letters.js';
+import { describeEntry } from '../../../ui/logs/labels.js';
+import type { LogHistory } from '../../../ui/logs/log-history.js';
 import { languageIn } from '../../../util/language.js';
 import { describeOverwritten, sentences } from '../alternative.js';
 import { type Block, chip, paragraph } from '../blocks.js';

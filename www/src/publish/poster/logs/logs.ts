@@ -3,7 +3,6 @@
 import { targetsOf } from '../../../model/figure/highlight.js';
 import type { Story } from '../../../model/figure/story.js';
 import type { Span } from '../../../panels/logs/axis.js';
-import { LogHistory } from '../../../panels/logs/log-history.js';
 import { fitLogs } from '../../../panels/logs/post/fit.js';
 import { type LegendItem, placeLegend } from '../../../panels/logs/post/legend.js';
 import { needsAt } from '../../../panels/logs/post/needs.js';
@@ -22,16 +21,11 @@ import {
   widthAt,
 } from '../../../panels/logs/post/plan.js';
 import { type DrawnLogs, logsAt } from '../../../panels/logs/post/step.js';
-import {
-  contextAt,
-  readStoryLogs,
-  type StepContext,
-  type StoryLogs,
-  standingMarks,
-  subjectsAt,
-} from '../../../panels/logs/post/story.js';
-import { snapshotForms } from '../../../panels/logs/snapshots.js';
+import { readStoryLogs, type StoryLogs, standingMarks, subjectsAt } from '../../../panels/logs/post/story.js';
 import { measure } from '../../../ui/graphics/text.js';
+import { LogHistory } from '../../../ui/logs/log-history.js';
+import { snapshotForms } from '../../../ui/logs/snapshots.js';
+import { contextAt, type StepContext } from '../../../ui/logs/step-context.js';
 import { describeLogs, sentences } from '../alternative.js';
 import { type Block, chip, column, EMPTY, moved } from '../blocks.js';
 import type { Scene } from '../view.js';

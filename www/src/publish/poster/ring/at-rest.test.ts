@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { figureOf } from '../../../element/attributes.js';
 import { MESSAGE_KIND } from '../../../engine/frame.js';
 import type { FigureOptions } from '../../../model/figure/figure.js';
-import { messagesAtRest } from '../../../panels/stage/at-rest.js';
+import { messagesAtRest } from '../../../ui/cluster/at-rest.js';
 import { asElement, runsIn } from '../../bake/recording.js';
 import { record } from '../../markdown/recorder.js';
 import { stillOf } from '../moment.js';

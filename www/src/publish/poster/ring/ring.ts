@@ -7,8 +7,6 @@ import { reveals } from '../../../model/figure/highlight.js';
 import { KIND_NAMES } from '../../../model/index.js';
 import { LinkHistory } from '../../../model/reach/link-history.js';
 import { NO_FACTS, usualQuality } from '../../../model/stage-facts.js';
-import { messagesAtRest } from '../../../panels/stage/at-rest.js';
-import { withCommonQuality } from '../../../panels/stage/facts.js';
 import { layOutInPost, minimumSize } from '../../../panels/stage/geometry/geometry.js';
 import { clientsInPost, laterServers, lossesShown } from '../../../panels/stage/in-post.js';
 import { activityDetails, highlightedDetails } from '../../../panels/stage/marks/server-mark.js';
@@ -21,6 +19,8 @@ import { rowsIn, tableHeight, voterGroups } from '../../../panels/stage/voters/r
 import { drawVoterTable } from '../../../panels/stage/voters/table.js';
 import { markersOf } from '../../../state/queries/marker-feed.js';
 import { QuorumFinder } from '../../../state/queries/quorum-finder.js';
+import { messagesAtRest } from '../../../ui/cluster/at-rest.js';
+import { withCommonQuality } from '../../../ui/cluster/facts.js';
 import { describeServer } from '../../../ui/describe-server.js';
 import type { Mark } from '../../../ui/graphics/marks.js';
 import { measure } from '../../../ui/graphics/text.js';

@@ -15,8 +15,7 @@ import {
 } from '../../model/index.js';
 import { type GivenLogs, isGivenEntry } from '../../model/logs/given-logs.js';
 import type { LogRow, LogState, Overwritten } from '../../model/logs/log-cells.js';
-import { describeLogRow } from '../../ui/describe-server.js';
-import type { Span } from './axis.js';
+import { describeLogRow } from '../describe-server.js';
 import { commitsOf } from './commits.js';
 import { describeEntry, describeWindow, type EntryDescription } from './labels.js';
 import type { LogHistory } from './log-history.js';
@@ -47,7 +46,7 @@ export interface LogSource {
   showsSnapshots?: boolean;
 }
 
-export function readLogs(source: LogSource, { first, count }: Span): LogState {
+export function readLogs(source: LogSource, { first, count }: { first: number; count: number }): LogState {
   const { run, t, history, highlight, given, reference, conflicts, chosen = null } = source;
   const frame = run.frame();
   const logs = frame.servers.map(({ id }) => run.log(id, first, count));
