@@ -24,7 +24,7 @@ export const mount: Mount = (context) => {
   const { store, t, invalidate } = context;
   const view = new ShareView(context);
   /** The latest link, and the state of the run that it was made for. */
-  let made: { cluster: Cluster; key: string; link: string | null } | null = null;
+  let made: { cluster: Cluster; key: string; link: string | null; asRows: boolean } | null = null;
   let isMakingLink = false;
   let exporting: ExportFormat | null = null;
 
@@ -45,13 +45,14 @@ export const mount: Mount = (context) => {
       store.workbench.branches.list(cluster),
     ]);
     if (isMakingLink || (made?.cluster === cluster && made.key === key)) return;
+    const asRows = suitsRows(cluster);
     isMakingLink = true;
     const link = await address(cluster).catch((error: unknown) => {
       // A run that was replaced meanwhile needs no link.
       if (cluster === store.cluster) store.say(errorText(error, t), true);
       return null;
     });
-    made = { cluster, key, link };
+    made = { cluster, key, link, asRows };
     isMakingLink = false;
     invalidate();
   }
@@ -107,9 +108,7 @@ export const mount: Mount = (context) => {
         maxLink: MAX_LINK,
         embed: link === null ? null : embedOf(link),
         builder:
-          link !== null && store.state.home
-            ? embedPageUrl(hashOf(link), store.state.home, runId, suitsRows(cluster))
-            : null,
+          link !== null && store.state.home ? embedPageUrl(hashOf(link), store.state.home, runId, made?.asRows) : null,
         isOnSite: window === window.top && link?.split('#')[0] === location.href.split('#')[0],
         formats: EXPORT_FORMATS,
         making: exporting,

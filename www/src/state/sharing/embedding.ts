@@ -1,7 +1,6 @@
 import { MAX_HASH } from '../../engine/formats/link.js';
 import type { Run } from '../../engine/run.js';
 import type { Action } from '../../model/index.js';
-import { markersOf } from '../queries/marker-feed.js';
 
 /** HTML that embeds the element. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
 export function embedHtml(src: string, controls: 'full' | 'mini', home: URL | null): string {
@@ -34,7 +33,7 @@ const LOG_ACTIONS: Action['type'][] = [
 export function suitsRows(run: Run): boolean {
   const { step } = run.frame().header;
   const types = new Set(
-    markersOf(run).flatMap((one) => (one.event === 'acted' && one.step <= step ? one.data.type : [])),
+    run.markers({ commits: false }).flatMap((one) => (one.event === 'acted' && one.step <= step ? one.data.type : [])),
   );
   return LOG_ACTIONS.some((type) => types.has(type)) && !types.has('cut') && !types.has('flap');
 }
