@@ -172,6 +172,7 @@ test.for([
   ['highlight configuration', 'A quorum needs 2 of S1, S2, S3'],
   ['write x = 1; snapshot S1; highlight snapshot', 'Snapshot of S1 (index 2, term 1): x=1'],
   ['write x = 1; crash S2; highlight destroyed', 'lost for good'],
+  ['write x = 1; wait 200ms; isolate S3; write x = 2', 'applied: x = 2'],
   ['cut S1 S3', 'cut from S1'],
   ['cut S1 -> S3; write x = 1 nowait; wait for AppendEntries', 'message lost'],
   ['write x = 1; isolate S3; write x = 2; read x from S3 local', '1 (stale)'],

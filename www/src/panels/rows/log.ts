@@ -83,7 +83,7 @@ export function drawCell(pen: Pen, area: Area, term: number, isCommitted: boolea
   const { x, y, height } = area;
   const tabPath = `M${x + tab} ${y}h${6 - tab}a6 6 0 0 0 -6 6v${height - 12}a6 6 0 0 0 6 6h${tab - 6}z`;
   if (isCommitted) fill(pen, area, { fill: tintOf(term) });
-  else if (tab === 0 && term > 0) fill(pen, area, { fill: tintOf(term), fillOpacity: 0.3 });
+  else if (tab === 0 && term > 0) fill(pen, area, { fill: tintOf(term), fillOpacity: 0.5 });
   if (isConflict) pen.path(hatchLines(area), { stroke: 'danger', strokeOpacity: tab > 0 ? 0.22 : 0.4 });
   if (tab > 0) pen.path(tabPath, isCommitted ? { fill: edgeOf(term), fillOpacity: 0.18 } : { fill: tintOf(term) });
   if (!isCommitted) fill(pen, area, { stroke: isConflict ? 'danger' : 'line-strong', dash: DASH }, 0.5);
@@ -112,6 +112,8 @@ function drawSlot(pen: Pen, step: Step, slot: Slot, column: Column, area: Area, 
     const lower = struck ? y + lift : y;
     pen.text(String(entry.term), tab ? area.x + tab / 2 : x, tab ? y : lower, { anchor: 'middle', fill: 'ink' });
     if (isMerged) pen.text('…', x, lower, { anchor: 'middle' });
+    else if (entry.text && !hasText && !struck)
+      pen.path(`M${x - 3} ${y + area.height / 4 + 2}h.1m2.9 0h.1m2.9 0h.1`, { stroke: 'muted', strokeWidth: 1.4 });
     const lines = !hasText ? [] : struck ? ['', oneLine(entry)] : linesOf(entry, plan);
     for (const [i, line] of lines.entries()) {
       const isUpper = i < lines.length - 1;

@@ -93,6 +93,14 @@ function drawNotes(pen: Pen, { plan, facts }: Step, server: ServerFacts, roleY: 
   else if (!plan.isTiered) writeAround(logX + logPx + ASIDE_GAP, asidePx - ASIDE_GAP, 0, 2);
   else if (noteLines > 0 && widthOfNotes(notes, measure) > tierRoom)
     writeAround(logX, right - logX, logY(plan) + (plan.cellPx + noteLines * LINE) / 2 + 1, noteLines);
-  else if (tierRoom > 12)
-    for (const line of flowNotes(notes, tierRoom, measure, 1)) write(line, right - widthOfNotes(line, measure), roleY);
+  else if (tierRoom > 12) {
+    // Here a state has no heading above it.
+    const named = notes.map((note, i) =>
+      i === 0 && note.isState && !plan.statePrefix
+        ? { ...note, text: `${wordsOf(plan.t).applied}: ${note.text}` }
+        : note,
+    );
+    const [line = []] = flowNotes(widthOfNotes(named, measure) <= tierRoom ? named : notes, tierRoom, measure, 1);
+    write(line, right - widthOfNotes(line, measure), roleY);
+  }
 }
