@@ -96,7 +96,7 @@ export class Preview {
       this.figure = figure;
       this.loaded = loaded;
       element?.classList.remove('loading');
-      this.#hasOwnHeight = Boolean(element?.hasAttribute('height') || loaded?.rows);
+      this.#hasOwnHeight = Boolean(element?.hasAttribute('height'));
       this.#fit();
       if (element) exposeAsRaft(element);
       // A figure that is sent to the moment at which it opens no longer offers Step by step.

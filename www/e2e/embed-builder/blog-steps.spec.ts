@@ -119,7 +119,13 @@ test("on a phone, the download bar leaves the preview's caption and controls vis
   };
   await expect.poll(gap).toBeGreaterThan(0);
   await expect.poll(() => page.evaluate(() => scrollY)).toBe(0);
-  await expect.poll(() => page.locator('#code').inputValue()).toMatch(/<raft-playground (?![^>]*height=)/);
+  // The code does not get the height to which the preview has shrunk.
+  const code = () => page.locator('#code').inputValue();
+  const heightInCode = async () => Number(/<raft-playground [^>]*height="(\d+)"/.exec(await code())?.[1]);
+  await expect.poll(heightInCode).toBeGreaterThan(Number(await figure.getAttribute('height')));
+  await page.getByRole('radio', { name: 'Ring' }).check();
+  await expect.poll(code).toMatch(/<raft-playground (?![^>]*height=)/);
+  await expect.poll(gap).toBeGreaterThan(0);
 
   await page.setViewportSize({ width: 390, height: 1000 });
   await expect.poll(() => figure.getAttribute('height')).toBeNull();

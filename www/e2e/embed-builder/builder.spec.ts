@@ -397,13 +397,15 @@ test('on a phone, a post with 70 captions has its preview first, and each captio
 test('it works by keyboard', async () => {
   const { page } = await site.visit('embed-builder.html', CLIPBOARD);
   await page.locator('.cm-content').focus();
-  await page.keyboard.type('show ring caption\n');
+  await page.keyboard.type('loop\n');
   await tabTo(page, '[name="tab"]');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
+  await tabTo(page, '[name="cluster-view"]');
+  await page.keyboard.press('ArrowRight');
   await tabTo(page, '[name="format"]');
   await page.keyboard.press('ArrowRight');
-  await expect.poll(() => code(page)).toMatch(/^<iframe .*show=ring\+caption/);
+  await expect.poll(() => code(page)).toMatch(/^<iframe .*show=ring\+logs\+caption.*script=loop/);
   await tabTo(page, '[data-do="copy"]');
   await page.keyboard.press('Enter');
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(await code(page));
