@@ -251,7 +251,7 @@ describe('elements', () => {
       { show: 'ring', scenario: 'figure-8', rest: '2', ...sized },
     ]);
     expect(figures.map((figure) => figure.children.map((child) => 'name' in child && child.name))).toEqual([
-      ['span', 'a'],
+      ['span', 'link', 'a'],
       ['span', 'script'],
       ['img'],
     ]);
@@ -371,6 +371,26 @@ describe('the files of a page', () => {
     expect(sheet).toMatch(/^[ -~]+$/);
   });
 
+  test.each([
+    ['', '[baked] > link'],
+    ['<style>p { margin: 0 }</style>', '[baked] > link'],
+    ['<style>.post raft-playground { margin: 0 }</style>', 'link:has(+ style)'],
+    ['<link rel="stylesheet" href="own.css">', 'link:has(+ link)'],
+  ])('content that starts with %j has the style sheet once, as %s', async (styles, place) => {
+    const options = { files: { 'own.css': '.post raft-playground { margin: 0 }' } };
+    const { document, html } = await bake(`${HEAD}<main>${styles}${fence(TEXT).repeat(2)}</main>`, options);
+    for (const selector of ['head link', 'main link', `main ${place}`])
+      expect(all(document, `${selector}[href="raft/baked.css"]`), selector).toHaveLength(1);
+    expect((await bake(html, options)).html).toBe(html);
+  });
+
+  test('without the style sheet, a poster shows each view once', async () => {
+    const { document } = await bake(HEAD + fence(`show ring logs sequence\n${TEXT}`));
+    const shown = (view: string) => all(document, `.raft-${view} svg:not([display=none])`).length;
+    expect(['ring', 'logs', 'narrow'].map(shown)).toEqual([1, 1, 0]);
+    expect(shown('wide')).toBeGreaterThan(0);
+  });
+
   test("Cloudflare's Rocket Loader is told to skip the script", async () => {
     const { html } = await bake(HEAD + fence(TEXT));
     expect(html).toContain('<script data-cfasync="false" type="module" src=');
@@ -416,7 +436,7 @@ describe('the files of a page', () => {
     async (start) => {
       const { bytes, html, document } = await bake(start + fence(TEXT));
       expect(html.startsWith(start)).toBe(true);
-      expect(all(document, '[data-raft-baked]').map(({ name }) => name)).toEqual(['meta', 'link', 'script']);
+      expect(all(document, '[data-raft-baked]').map(({ name }) => name)).toEqual(['meta', 'link', 'script', 'link']);
       expect((await bake(bytes)).bytes).toEqual(bytes);
       expect((await bake(bytes, { hasEngine: true })).html).toBe(html.replace(/<meta [^>]*>/, ''));
     },

@@ -13,7 +13,7 @@ import { stillOf } from './moment.js';
 import { ringRoom } from './ring/ring-room.js';
 import { hasSequence, sequencePoster } from './sequence.js';
 import { statusOf } from './status.js';
-import { svgOf } from './svg.js';
+import { hiddenByDefault, svgOf } from './svg.js';
 import { withTapTargets } from './taps.js';
 import type { Scene } from './view.js';
 import { type ViewHeights, viewsOf } from './views.js';
@@ -45,9 +45,10 @@ export function posterOf(
       { ...scene, takesTaps, moves, room: ringRoom(scene, changesMembership) },
       figure,
       heights,
-    ).map((view) =>
-      span(view.name, [view, view.stacked].map((one) => (one ? withTapTargets(svgOf(one), one.marks) : '')).join('')),
-    );
+    ).map((view) => {
+      const [wide = '', narrow = ''] = [view, view.stacked].map((one) => one && withTapTargets(svgOf(one), one.marks));
+      return span(view.name, wide + hiddenByDefault(narrow));
+    });
     const sequence = hasSequence(figure) ? sequencePoster(scene, figure, heights.sequence) : '';
     return span('run', span('status', status.join(' ')) + span('views', views.join('')) + sequence);
   });

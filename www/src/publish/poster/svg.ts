@@ -38,3 +38,6 @@ export function svgOf({ width, height, marks, alternative }: Block, font = FONT,
   const shared = { 'font-family': font, 'font-size': '11', 'font-weight': '400', 'text-anchor': 'middle' };
   return toSvg(drawing, alternative, { ...shared, 'stroke-width': '1', direction: 'ltr' }).trim();
 }
+
+/** Hides a poster's drawing for phones until the style sheet shows it, so a page without that sheet has each view once. */
+export const hiddenByDefault = (html: string): string => html.replace(/<svg[^>]*/g, '$& display="none"');

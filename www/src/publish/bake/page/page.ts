@@ -25,6 +25,8 @@ export interface BakedFigure extends Edit {
   attributes: Attributes;
   /** Gzipped, with the path that it has if it becomes a file in the folder of the figures. */
   recording: { name: string; bytes: Buffer };
+  /** Only a block needs one: an element keeps the author's. */
+  endTag?: string;
 }
 
 export interface PagePlan {
@@ -37,6 +39,8 @@ export interface PagePlan {
   content: Content[];
   /** Where tags can be added: at the end of the head, and for the script before the first figure or after the last import map. */
   places: { head: number; script: number };
+  /** The start of the first styles for figures that the author has put in the body. */
+  ownStylesAt: number | undefined;
   /** Also one that an inline script may add. Firefox rejects a map once any module has begun to load. */
   hasImportMap: boolean;
   /** The page has a script tag of its own, for the folder of the figures or for another copy of the package. */
@@ -62,6 +66,7 @@ export async function planPage(path: string, bytes: Uint8Array, site: Site): Pro
       head: endOfHead(document),
       script: locationOf(figures[0]?.block?.anchor ?? figures[0]?.node)?.startOffset ?? 0,
     },
+    ownStylesAt: locationOf(ownStyles(document, addresses))?.startOffset,
     hasImportMap: first(document, `${IMPORT_MAP},script:contains(importmap)`) !== null,
     script: ownScript(document, addresses, site),
     baked: [],
@@ -136,7 +141,7 @@ function add(plan: PagePlan, found: Found, { baked, parts, engine }: Outcome): v
   if (block) {
     const { place, removals } = editsOf(node, block);
     plan.removals.push(...removals);
-    return void plan.baked.push({ ...figure, start: place, end: place, html: `${baked.poster}</${TAG}>` });
+    return void plan.baked.push({ ...figure, start: place, end: place, html: baked.poster, endTag: `</${TAG}>` });
   }
   // The author's children stay, and a picture among them is the poster.
   const children = node.children.filter(isTag);
@@ -184,6 +189,12 @@ function ownScript(document: Document, addresses: Addresses, { folder }: Site): 
   const isRelative = (url: string) =>
     !url.startsWith('/') && addresses.pathsOf(url)[0] === `${folder}/raft-playground.js`;
   return urls.some(isRelative) ? 'folder' : undefined;
+}
+
+function ownStyles(document: Document, addresses: Addresses): Element | undefined {
+  return all(document, `body :is(style:contains(raft-),link[rel=stylesheet][href]:not([${ADDED}]))`).find(
+    ({ attribs: { href } }) => href === undefined || Buffer.from(addresses.read(href) ?? []).includes('raft-'),
+  );
 }
 
 /** Minifiers leave out the tags of `head` and `html`. */

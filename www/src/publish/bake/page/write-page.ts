@@ -34,12 +34,13 @@ export function generatedFiles(plans: PagePlan[]): Map<string, Uint8Array> {
 
 /** The bytes of the baked page. It throws if that would lack anything of the author's. */
 export function writePage(plan: PagePlan, { hasEngine, generated, scriptImports = [] }: Folder): Uint8Array {
-  const { source, addresses, places, script, baked, removals } = plan;
+  const { source, addresses, places, script, baked, removals, ownStylesAt = Infinity } = plan;
   const edits: Edit[] = [...removals];
   const add = (at: number, name: string, attributes: Record<string, string>, endTag = '') =>
     edits.push({ start: at, end: at, html: startTag(name, { ...attributes, [ADDED]: '' }) + endTag });
   if (!hasEngine && script !== 'other') add(places.head, 'meta', { name: 'raft-playground-engine', content: 'none' });
-  if (baked.length > 0) add(places.head, 'link', { rel: 'stylesheet', href: addresses.of(SHEET) });
+  const sheet = { rel: 'stylesheet', href: addresses.of(SHEET) };
+  if (baked.length > 0) add(places.head, 'link', sheet);
   // Nothing else is hinted, because a reader may never scroll to a figure.
   if (script !== 'other' && !plan.hasImportMap)
     for (const name of scriptImports) add(places.head, 'link', { rel: 'modulepreload', href: addresses.of(name) });
@@ -47,10 +48,15 @@ export function writePage(plan: PagePlan, { hasEngine, generated, scriptImports 
   const module = { 'data-cfasync': 'false', type: 'module' };
   // A router that swaps in a page, as that of MkDocs Material does, runs only the scripts in its content.
   if (!script) add(places.script, 'script', { ...module, src: addresses.of('raft-playground.js') }, '</script>');
-  for (const { start, end, html, attributes, recording } of baked) {
+  // Such a router may also keep the old head, so the content links the style sheet again. Inside the first figure, the link
+  // affects no sibling selector. But it must precede the author's own styles, which would otherwise lose to it.
+  const hasEarlierStyles = ownStylesAt < (baked[0]?.start ?? 0);
+  if (hasEarlierStyles) add(ownStylesAt, 'link', sheet);
+  for (const [index, { start, end, html, endTag = '', attributes, recording }] of baked.entries()) {
+    const link = index === 0 && !hasEarlierStyles ? startTag('link', { ...sheet, [ADDED]: '' }) : '';
     const { name, bytes } = recording;
     const recorded = generated.has(name) ? addresses.of(name) : DATA_URL + bytes.toString('base64');
-    edits.push({ start, end, html: startTag(TAG, { ...attributes, recorded, baked: '' }) + html });
+    edits.push({ start, end, html: startTag(TAG, { ...attributes, recorded, baked: '' }) + html + link + endTag });
   }
   const bytes = splice(source, edits);
   checkContent(plan.content, spliceText(source, edits));
