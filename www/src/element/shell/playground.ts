@@ -6,6 +6,7 @@ import {
   captionHighlights,
   type Highlight,
   NO_HIGHLIGHT,
+  outdatedHighlights,
   parseHighlight,
   reveals,
 } from '../../model/figure/highlight.js';
@@ -298,10 +299,12 @@ export class Playground {
     };
     const display = computed(() => displayOf(this.store.run));
     const authored = computed(() => captionHighlights(display.value));
+    const outdated = computed(() => outdatedHighlights(authored.value));
     return effect(() => {
       const moment = whileAlive(current)?.moment;
+      const highlights = moment && whileAlive(() => this.store.playback?.isCaptionOutdated) ? outdated : authored;
       const ofLesson = showsText(this.#options.figure()) ? moment?.highlight : undefined;
-      this.#setHighlight('moment', (moment && authored.value[moment.number - 1]) ?? ofLesson ?? NO_HIGHLIGHT);
+      this.#setHighlight('moment', (moment && highlights.value[moment.number - 1]) ?? ofLesson ?? NO_HIGHLIGHT);
       // Report after the calls queued for a new run, so that a page that opens at step 3 gets no event for step 0.
       setTimeout(report);
     });

@@ -112,6 +112,19 @@ export function captionHighlights({ highlights = [], names }: Display): Highligh
   });
 }
 
+/**
+ * What stays of each caption's highlight once the caption is outdated. The drawing of a vote shows a past answer, which would
+ * pass for that of a later election. So it goes, unless the next caption draws the same.
+ */
+export function outdatedHighlights(highlights: Highlight[]): Highlight[] {
+  return highlights.map((targets, i) => {
+    const next = highlights[i + 1]?.map((target) => JSON.stringify(target));
+    return targets.filter(
+      (target) => target.kind !== 'drawing' || target.name !== 'vote' || next?.includes(JSON.stringify(target)),
+    );
+  });
+}
+
 function targetOf(word: string): Target | null {
   const match = (pattern: RegExp) => pattern.exec(word)?.slice(1) ?? [];
   const numberOrAny = (digits: string | undefined) => (digits ? Number(digits) : null);
