@@ -91,6 +91,35 @@ test('a GIF has the whole legend of its logs', async () => {
   await expect(texts()).resolves.not.toContain('…');
 });
 
+test.for([
+  ['en', '> S1 当选。', '任期'],
+  ['en', 'lang en\n> S1 当选。', 'term'],
+  ['zh', '> S1 wins.', '任期'],
+] as const)('on the page in %s, a GIF of %j says "%s"', async ([locale, lines, word]) => {
+  const options = new URLSearchParams({ script: `servers 3\nelect S1\n${lines}`, start: '1', end: '1' });
+  const { page } = await site.visit(`embed-builder.html#${options}`, { locale });
+  await page.locator('[name="tab"][value="film"]').check();
+  const texts = await watchTexts(page);
+  await saved(button(page, 'gif'));
+  const painted = (await texts()).join();
+  expect(new Set(painted.match(/任期|term/g))).toEqual(new Set([word]));
+});
+
+test('in a GIF, the drawing of a refused vote goes with its caption', async () => {
+  const refusal =
+    'servers 3\nelect S1\nisolate S3\nwrite x = 1\ncrash S1\nheal\ntimeout S3\nhighlight vote:S3>S2\n> No.';
+  const { page } = await builder({
+    script: `${refusal}\nelect S2 nowait\nwait for vote\n> Yes.`,
+    start: '1',
+    end: '2',
+  });
+  const texts = await watchTexts(page);
+  await saved(button(page, 'gif'));
+  const painted = (await texts()).join(' ');
+  expect(painted).toContain('Refused');
+  expect(painted.match(/Refused/g)?.length).toBe(painted.match(/No\./g)?.length);
+});
+
 type Box = [x: number, y: number, width: number, height: number];
 
 /** Where each text that is painted on a canvas from here on was last painted. */

@@ -2,6 +2,7 @@
 
 import { html, nothing, render } from 'lit';
 import type { Language } from '../../../src/i18n/index.js';
+import { languageOfCaptions } from '../../../src/model/text-form/caption-language.js';
 import { download } from '../../../src/util/download.js';
 import type { Figure } from '../../embed/figure.js';
 import { checkbox } from '../fields.js';
@@ -79,8 +80,9 @@ export class FilmSection {
     try {
       const { exportFilm } = await import('./film-export.js');
       const scale = format === 'gif' && !this.#isDouble ? 1 : 2;
-      // The page's language may change meanwhile.
-      const attributes = { lang: language, ...figure.attributes };
+      // Many authors of Chinese texts use the English page. The page's language may also change during the export.
+      const lang = language === 'zh' ? language : languageOfCaptions(figure.script ?? '');
+      const attributes = { lang, ...figure.attributes };
       const film = await exportFilm({ ...figure, attributes }, { format, width, scale, signal, onProgress });
       download(film.blob, film.name);
       this.#notice = (t) => t.saved(film.name, factsOf(film));

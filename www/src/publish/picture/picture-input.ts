@@ -2,6 +2,7 @@
 
 import type { Attributes as AttributeReader } from '../../element/attributes.js';
 import { RecordedRun } from '../../model/recorded/recorded-run.js';
+import { languageOfCaptions } from '../../model/text-form/caption-language.js';
 import { optionsIn } from '../../model/text-form/options.js';
 import { type Language, languageIn } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
@@ -22,12 +23,6 @@ export function pictureAttributes(given: Attributes, { lang, theme }: Appearance
     ...(theme && { theme }),
     lang: languageIn(lang ?? options.lang ?? languageOfCaptions(text)),
   };
-}
-
-/** There is no page whose language the figure could take. */
-function languageOfCaptions(text: string): Language {
-  const captions = text.match(/^\s*[>＞》].*/gm)?.join() ?? '';
-  return /\p{sc=Han}/u.test(captions) && !/[\p{sc=Hiragana}\p{sc=Katakana}]/u.test(captions) ? 'zh' : 'en';
 }
 
 /** Attributes in the form in which the element's own code reads them. */

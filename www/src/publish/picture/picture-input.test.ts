@@ -1,0 +1,22 @@
+// The language of a picture's labels. `; ` separates lines.
+
+import { expect, test } from 'vitest';
+import { pictureAttributes } from './picture-input.js';
+
+test.each([
+  ['> S1 runs in Beijing (北京), and leads the whole cluster now.', 'en'],
+  ['servers 北京 上海 广州; > 北京 leads 上海 and 广州.', 'en'],
+  ['write 收货人 = 张三; > S1 stores 收货人 = 张三.', 'en'],
+  ['> S1 がリーダーに当選。', 'en'],
+  ['> S1', 'en'],
+  ['elect S1', 'en'],
+  ['> S1 发送 AppendEntries。', 'zh'],
+  ['> Leader commit 了 no-op entry。', 'zh'],
+  ['servers Oslo Rome "New York"; > Oslo、Rome、New York 宕机。', 'zh'],
+  ['> 执行 `etcdctl member add`，order = paid。', 'zh'],
+  ['> S1 wins.; > S1 当选。', 'zh'],
+  ['lang en; > S1 当选。', 'en'],
+  ['lang zh; > S1 wins.', 'zh'],
+])('%s has labels in %s', (text, language) => {
+  expect(pictureAttributes({ source: text.replaceAll('; ', '\n') }, {}).lang).toBe(language);
+});
