@@ -377,3 +377,13 @@ test('the page says where a text opens, and shows it', async () => {
   await caption(figure, 'Elected.');
   await expect(download(page)).resolves.toContain('<span class="raft-caption">Elected.');
 });
+
+test('without scripts, the caption is inside the frame on a phone', async () => {
+  const html = await download(await builder({ script: 'servers 5\nelect S1\nwrite x = 1\n> Written.' }));
+  const url = blog.publish('<iframe src="a.html" width="360" height="460" frameborder="0"></iframe>', {
+    'a.html': html,
+  });
+  const { page } = await site.visit(url, { viewport: PHONE, javaScriptEnabled: false, returning: false });
+  const text = page.frameLocator('iframe').getByText('Written.', { exact: true });
+  await expect.poll(() => text.evaluate((node) => node.getBoundingClientRect().bottom)).toBeLessThan(460);
+});

@@ -112,7 +112,10 @@ const checksumOf = (attributes: Attributes): string =>
       .join(),
   );
 
-/** All that the figure needs is in one box, which runtime.js can move into a frame. */
+/**
+ * All that the figure needs is in one box, which runtime.js can move into a frame. Without scripts a frame cannot grow, so the
+ * poster shrinks to fit it.
+ */
 function documentOf(
   { figure, appearance: { lang, theme }, title, address }: FileContent,
   { html, attributes, styles, parts }: StandaloneFigure,
@@ -144,6 +147,7 @@ ${box}
 :root:has(>head>meta[name=raft-playground-file]){color-scheme:${/^(light|dark)$/.test(theme) ? theme : 'light dark'};font:16px/1.5 system-ui,sans-serif}
 ${OWN_HEAD}+body{margin:0 auto;padding:8px;max-width:680px}
 ${OWN_HEAD}+body.framed{padding:0;max-width:none}
+@media screen and (scripting:none){${OWN_HEAD}+body raft-playground[baked]{max-height:max(100vh - 16px,240px)}}
 .raft-file>p{margin:0;padding:8px 14px;font-size:14px}
 .raft-file>raft-playground[loading]{margin:0}
 .raft-file>raft-playground::part(playground){box-shadow:none}</style>
