@@ -337,15 +337,22 @@ export const REASONS: Templates = {
   cannotWin: '此时 S{server} 无法当选 Leader（如需演示落选，请写 timeout S{server}）',
   alreadyMember: 'S{server} 已是集群成员',
   notMember: 'S{server} 不是集群成员',
-  cannotAdd:
-    '此时 Leader 无法添加 S{server}：新节点要先以 Learner 身份加入，这要求之前的成员变更已提交，且 Leader 能连通该节点和多数派（请在网络分区或宕机之前写：add S{server} as learner）',
-  cannotAddLearner: '此时 Leader 无法添加 S{server}：要先提交之前的成员变更，以及一条当前任期的日志',
-  cannotRemove:
-    '此时 Leader 无法移除 S{server}：至少要保留一个投票成员，且要先提交之前的成员变更，以及一条当前任期的日志',
+  cannotAdd: '此时 Leader 无法添加 S{server}',
+  cannotRemove: '此时 Leader 无法移除 S{server}',
   notLearner: 'S{server} 不是 Learner',
   notVoter: 'S{server} 不是投票成员',
   sameVoters: '投票成员已经是这些节点',
-  cannotChange: '此时 Leader 无法执行这次成员变更：上一次变更须已提交，新的投票成员须追上日志，且多数派须可达',
+  cannotChange: '此时 Leader 无法执行这次成员变更',
+  earlierChange: 'Leader 要先提交上一次成员变更',
+  changeBeforeCommit: 'Leader 要先提交一个当前任期的条目，才能变更成员',
+  changeInTransfer: '领导权移交期间不能变更成员',
+  changeLosesLeader: 'Leader 还没执行这次成员变更就退位了',
+  changeUncommitted: 'Leader 无法提交这次变更：新旧配置都要凑齐多数派（如需展示这次尝试，请在行末加上 nowait）',
+  learnerUncommitted:
+    'S{learner} 要先以 Learner 身份加入，但 Leader 联系不上多数派，无法提交这一步（请在网络分区或宕机之前写：add S{learner} as learner）',
+  learnerBehind:
+    'S{learner} 要能响应 Leader 并追上日志，才能成为投票成员（如需跳过这项检查，请写：rule catch-up-before-vote off）',
+  lastVoter: '至少要保留一个投票成员',
   oneMemberOnly: '这条命令只接受一个节点（如需同时变更多个，请列出新配置的全部投票成员：change S3 S4 S5）',
   notAName: '节点 "{word}" 不存在（现有节点：{known}）',
   nameInRange: '节点 "{word}" 不存在："{range}" 不会展开成多个节点，请逐个写出：{meant}',

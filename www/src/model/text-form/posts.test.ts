@@ -10,9 +10,14 @@ import { displayOf } from '../figure/display.js';
 import { optionsIn } from './options.js';
 import { parse } from './parser/parse.js';
 
-const DOCS = readFileSync(new URL('../../../../docs/text-form.md', import.meta.url), 'utf8');
-const BLOCKS = [...DOCS.matchAll(/```raft\n([^`]+)```/g)].map(([, block = '']) => block);
-const example = (title: string) => BLOCKS.find((block) => block.startsWith(`title ${title}`)) ?? '';
+function blocksOf(page: string): string[] {
+  const markdown = readFileSync(new URL(`../../../../docs/${page}.md`, import.meta.url), 'utf8');
+  return [...markdown.matchAll(/```raft\n([^`]+)```/g)].map(([, block = '']) => block);
+}
+
+const BLOCKS = blocksOf('text-form');
+const example = (title: string) =>
+  [...BLOCKS, ...blocksOf('gallery')].find((block) => block.startsWith(`title ${title}`)) ?? '';
 
 const open = (text: string) => openCluster({ script: text.replaceAll('; ', '\n') });
 
@@ -56,6 +61,29 @@ describe('the examples of the manual', () => {
       ['c1 f1 c1 f1', '1 1 3 3'],
       ['f2 f2 l2 f2', '3 3 3 3'],
     ]);
+  });
+
+  test.each([
+    ['A write reaches one', ['11 11 1 1 1: 1 1 1 1 1', '11 11 11 11 11: 2 2 2 2 2']],
+    ['A failover', ['11 11 11: 2 2 2', '11 1122 1122: 0 4 4', '1122 1122 1122: 4 4 4']],
+    ['Two leaders', ['1 1 12 12 12: 1 1 2 2 2', '11 11 122 122 122: 1 1 3 3 3', '122 122 122 122 122: 3 3 3 3 3']],
+  ])('"%s" has the logs and commit indexes that its captions describe', async (title, expected) => {
+    expect(await atCaptions(example(title), (cluster) => `${logs(cluster)}: ${commits(cluster)}`)).toEqual(expected);
+  });
+
+  test('Figure 8 overwrites an entry that a majority stores', async () => {
+    expect(await atCaptions(example('Figure 8'), logs)).toEqual([
+      '12 12 1 1 1',
+      '12 12 1 1 13',
+      '12 12 12 1 13',
+      '13 13 13 13 13',
+    ]);
+  });
+
+  test('a voter is added with one entry', async () => {
+    const text = BLOCKS.find((block) => block.includes('addVoter')) ?? '';
+    const look = (cluster: Cluster) => [logs(cluster), cluster.inspect(1).configuration.voters];
+    expect(await atCaptions(text, look)).toEqual([['11 1 1 -', [1, 2, 3, 4]]]);
   });
 
   test('a write in four steps', async () => {
@@ -252,6 +280,11 @@ describe('membership changes', () => {
     ]);
   });
 
+  test('removing a dead voter restores a lost majority, as DIVERGENCE.md says', async () => {
+    const text = 'servers 3; elect S1; add S4; crash S3 S4; write x = 1; > stuck; remove S4; > restored';
+    expect(await atCaptions(text, (cluster) => cluster.state(1).x)).toEqual([undefined, '1']);
+  });
+
   test('a leader crashes when only it has the change', async () => {
     const look = (cluster: Cluster) => [logs(cluster), cluster.inspect(1).status];
     expect(await atCaptions('servers 3; elect S1; add S4 nowait; crash S1; > now', look)).toEqual([
@@ -393,7 +426,7 @@ describe('errors', () => {
     ['servers 3; change S3 S2 S1', 2, 'the voters already'],
     ['servers A B C; promote B', 2, 'B is not a learner'],
     ['servers 3; add S4 as learner; demote S4', 3, 'S4 is not a voter'],
-    ['servers 3; elect S1; remove S3 nowait; change S1 S2 S4', 4, 'an earlier one must be committed'],
+    ['servers 3; elect S1; remove S3 nowait; change S1 S2 S4', 4, 'first commit the previous membership change'],
     ['append x = 1', 1, 'did you mean "write"?'],
     ['wait for comit', 1, 'did you mean "commit"?'],
     ['wait until S1 is candiate', 1, 'did you mean "candidate"?'],

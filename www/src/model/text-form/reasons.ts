@@ -51,25 +51,32 @@ export const TEXT_FORM = {
   cannotWin: ['invalidScenario', 'S{server} cannot win an election here (to show the attempt: timeout S{server})'],
   alreadyMember: ['invalidScenario', 'S{server} is already a member'],
   notMember: ['invalidScenario', 'S{server} is not a member'],
-  cannotAdd: [
-    'invalidScenario',
-    'the leader cannot add S{server} here: a new server first joins as a learner, so earlier changes must be committed, and the leader must reach both it and a majority (before any partition or crash, write: add S{server} as learner)',
-  ],
-  cannotAddLearner: [
-    'invalidScenario',
-    'the leader cannot add S{server} here: it must first commit any earlier change, and an entry of its own term',
-  ],
-  cannotRemove: [
-    'invalidScenario',
-    'the leader cannot remove S{server} here: a voter must remain, and the leader must first commit any earlier change, and an entry of its own term',
-  ],
+  cannotAdd: ['invalidScenario', 'the leader cannot add S{server} here'],
+  cannotRemove: ['invalidScenario', 'the leader cannot remove S{server} here'],
   notLearner: ['invalidScenario', 'S{server} is not a learner'],
   notVoter: ['invalidScenario', 'S{server} is not a voter'],
   sameVoters: ['invalidScenario', 'these servers are the voters already'],
-  cannotChange: [
+  cannotChange: ['invalidScenario', 'the leader cannot make this change here'],
+  earlierChange: ['invalidScenario', 'the leader must first commit the previous membership change'],
+  changeBeforeCommit: [
     'invalidScenario',
-    'the leader cannot make this change here: an earlier one must be committed, new voters must catch up, and a majority must be reachable',
+    'the leader must commit an entry of its own term before it changes the membership',
   ],
+  changeInTransfer: ['invalidScenario', 'the leader cannot change the membership during a leadership transfer'],
+  changeLosesLeader: ['invalidScenario', 'the leader steps down before it can make this change'],
+  changeUncommitted: [
+    'invalidScenario',
+    'the leader cannot commit this change without a majority of both the old and the new voters (to show the attempt, end the line with nowait)',
+  ],
+  learnerUncommitted: [
+    'invalidScenario',
+    'S{learner} first joins as a learner, and the leader reaches no majority to commit that (before any partition or crash, write: add S{learner} as learner)',
+  ],
+  learnerBehind: [
+    'invalidScenario',
+    'S{learner} cannot become a voter until it responds to the leader and has caught up (to skip this check, write: rule catch-up-before-vote off)',
+  ],
+  lastVoter: ['invalidScenario', 'this change would leave no voter'],
   oneMemberOnly: [
     'invalidScenario',
     'this line takes one server (to change several at once, list all voters of the new configuration: change S3 S4 S5)',

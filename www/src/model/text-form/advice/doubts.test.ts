@@ -66,7 +66,20 @@ test.each([
   ['servers S1-S3; elect S2', 'notAName', /name each server: S1 S2 S3/, /逐个写出：S1 S2 S3/],
   ['logs 112 | 11 | 1', 'logsUnelectable', /terms need spaces.*"1 1 2"/, /空格.*"1 1 2"/],
   ['servers 3; elect S1; isolate S1; remove S2; add S4 as learner', 'cannotAdd', /first commit/, /要先提交/],
-  ['servers 3; elect S1; add S4 as learner; isolate S1; remove S2; add S4', 'cannotAdd', /this change/, /这次成员变更/],
+  ['servers 3; elect S1; add S4 as learner; isolate S1; remove S2; add S4', 'cannotAdd', /previous/, /上一次/],
+  ['servers 3; elect S1; isolate S1; add S4 as voter', 'cannotAdd', /S4 first joins as a learner/, /S4 要先以 Learner/],
+  ['servers 3; elect S1; isolate S1; add S4 nowait', 'cannotAdd', /reaches no majority/, /多数派/],
+  ['servers 3; elect S1; crash S4; add S4', 'cannotAdd', /S4 cannot become a voter/, /S4.*追上/],
+  [
+    'servers A B; elect A; add C as learner; isolate C; write x = 1; wait 4s; promote C',
+    'cannotChange',
+    /: C cannot/,
+    /：C.*追上/,
+  ],
+  ['servers 3; rule no-op off; elect S1; remove S2', 'cannotRemove', /its own term/, /当前任期/],
+  ['servers 3; elect S1; transfer S2 nowait; remove S3', 'cannotRemove', /transfer/, /移交/],
+  ['servers 5; elect S1; crash S4 S5; change S1 S4 S5', 'cannotChange', /old and the new/, /新旧/],
+  ['servers 1; elect S1; remove S1', 'cannotRemove', /no voter/, /至少/],
 ])('%s is refused as %s', async (text, reason, english, chinese) => {
   const failure = failureOf(await openCluster({ script: lines(text) }).catch((error) => error));
   expect(failure).toMatchObject({ reason, message: expect.stringMatching(english) });

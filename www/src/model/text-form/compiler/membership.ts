@@ -1,8 +1,10 @@
 // Compiles the lines that change the membership.
 
-import { withReason } from '../../../engine/failure.js';
+import type { Refusal } from '../../../engine/catalog/types.js';
+import type { RaftError } from '../../../engine/error.js';
 import { MEMBER } from '../../../engine/frame.js';
 import type { Action, Cluster, ScriptStep } from '../../../engine.js';
+import { reworded } from '../parser/line.js';
 import { textError } from '../reasons.js';
 import type { MembershipChange } from '../script.js';
 import { CATCH_UP_MS } from '../timing.js';
@@ -20,8 +22,8 @@ interface Plan {
   /** Servers that first catch up as learners, one after the other. */
   joining: number[];
   change: { addLearner: number } | { addVoter: number } | { demote: number } | { remove: number } | Members;
-  /** The error if the leader refuses. */
-  refusal(): Error;
+  /** The error if the leader refuses, before its cause is known. */
+  refusal(): RaftError;
 }
 
 export class Membership {
@@ -54,7 +56,8 @@ export class Membership {
       return at === 0 ? draft.step(action) : { afterMs: CATCH_UP_MS + draft.repairMs, do: action };
     });
     if (line.waits === false) {
-      if (!(await draft.attempt(steps, (cluster) => hasMembers(cluster, server, goal)))) throw refusal();
+      if (!(await draft.attempt(steps, (cluster) => hasMembers(cluster, server, goal))))
+        throw await this.#withCause(refusal(), steps, joining);
       draft.stop(...steps);
       this.#members = undefined;
       return server;
@@ -67,10 +70,26 @@ export class Membership {
       voters: goal.voters,
       ...(hasLearners && { learners: goal.learners }),
     } as const;
-    if (!(await draft.addIfPossible([...steps, { when, withinMs: CATCH_UP_MS }, { afterMs: CATCH_UP_MS }])))
-      throw refusal();
+    steps.push({ when, withinMs: CATCH_UP_MS }, { afterMs: CATCH_UP_MS });
+    if (!(await draft.addIfPossible(steps))) throw await this.#withCause(refusal(), steps, joining);
     this.#members &&= goal;
     return server;
+  }
+
+  /** Rewords an error to say why `steps` fail. They begin with one step for each of `joining`. */
+  async #withCause(error: RaftError, steps: ScriptStep[], joining: number[]): Promise<RaftError> {
+    const draft = this.#draft;
+    const explained = (cause: RaftError | undefined) =>
+      cause ? reworded(error, draft.error(cause, Object(error.details).word)) : error;
+    for (const [at, { do: action, afterMs = 0 }] of steps.entries()) {
+      if (!action) return explained(textError('changeUncommitted', {}));
+      const refused = await draft.attempt(
+        [...steps.slice(0, at), { afterMs }],
+        (cluster) => cluster.act(action).refused,
+      );
+      if (refused) return explained(causeOf(refused.reason, joining[at - 1]));
+    }
+    return error;
   }
 
   async #plan(line: MembershipChange): Promise<Plan> {
@@ -85,17 +104,8 @@ export class Membership {
     const joining = named.filter((one) => !voters.includes(one) && !learners.includes(one));
     const asVoter = { voters: plus(voters), learners: others(learners) };
     const asLearner = { voters: others(voters), learners: plus(learners) };
-    const error = (
-      reason:
-        | 'alreadyMember'
-        | 'notMember'
-        | 'notLearner'
-        | 'notVoter'
-        | 'cannotAdd'
-        | 'cannotAddLearner'
-        | 'cannotChange'
-        | 'cannotRemove',
-    ) => draft.error(textError(reason, { server: id }), `S${id}`);
+    const error = (reason: 'alreadyMember' | 'notMember' | 'notLearner' | 'notVoter' | 'cannotAdd' | 'cannotRemove') =>
+      draft.error(textError(reason, { server: id }), `S${id}`);
     const cannotChange = () => draft.error(textError('cannotChange', {}));
 
     switch (line.type) {
@@ -105,7 +115,7 @@ export class Membership {
           goal: asVoter,
           joining,
           change: { addVoter: id },
-          refusal: () => (isLearner ? withReason('cannotAdd', error('cannotChange')) : error('cannotAdd')),
+          refusal: () => error('cannotAdd'),
         };
       case 'addLearner':
         if (isVoter || isLearner) throw error('alreadyMember');
@@ -113,7 +123,7 @@ export class Membership {
           goal: asLearner,
           joining: [],
           change: { addLearner: id },
-          refusal: () => withReason('cannotAdd', error('cannotAddLearner')),
+          refusal: () => error('cannotAdd'),
         };
       case 'promote':
         if (!isLearner) throw error('notLearner');
@@ -138,6 +148,26 @@ export class Membership {
     if (this.#members) return this.#members;
     const leader = await this.#draft.id('leader');
     return this.#draft.look((cluster) => cluster.inspect(leader).configuration);
+  }
+}
+
+/** Explains a leader's refusal. `justAdded` is the learner that the same line has added in its previous step. */
+function causeOf(refusal: Refusal, justAdded: number | undefined): RaftError | undefined {
+  switch (refusal.type) {
+    case 'changePending':
+      return justAdded ? textError('learnerUncommitted', { learner: justAdded }) : textError('earlierChange', {});
+    case 'notCaughtUp':
+      return textError('learnerBehind', { learner: refusal.node });
+    case 'nothingCommitted':
+      return textError('changeBeforeCommit', {});
+    case 'transferUnderway':
+      return textError('changeInTransfer', {});
+    case 'notLeader':
+      return textError('changeLosesLeader', {});
+    case 'noVoters':
+      return textError('lastVoter', {});
+    default:
+      return undefined;
   }
 }
 
