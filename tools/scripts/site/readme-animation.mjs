@@ -5,6 +5,7 @@ import { statSync } from 'node:fs';
 const MAX_BYTES = 1_000_000;
 
 const SCRIPT = `servers 5
+show rows caption
 elect S1
 > S1 leads five servers.
 write x = 1

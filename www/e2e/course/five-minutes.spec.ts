@@ -53,7 +53,8 @@ const PROMISES: Record<string, { moves: Suggestion[]; balances: number[]; number
       ['button', { en: /S3 is removed/, zh: /S3.*移除/ }],
       ['button', { en: /S4 has a vote now.*2 of 3 voters/, zh: /S4.*投票权/ }],
     ],
-    balances: [100, 100, 100],
+    // Rows also show the log of the crashed S3.
+    balances: [100, 100, 100, 100],
   },
   partition: {
     moves: [
@@ -86,6 +87,10 @@ async function figureOf(page: Page, id: string): Promise<Locator> {
 const captionOf = (figure: Locator) => figure.locator('[part="caption"]').innerText();
 
 async function balancesOf(figure: Locator): Promise<number[]> {
+  const rows = await figure
+    .locator('.server-row > [role="img"]')
+    .evaluateAll((all) => all.map((row) => row.ariaLabel ?? ''));
+  if (rows.length > 0) return rows.flatMap((row) => /(?:balance|余额) ?= ?(\d+)/.exec(row)?.slice(1).map(Number) ?? []);
   const labels = await figure.locator('[part="stage"] text:visible').allTextContents();
   return labels.flatMap((label) => /^(?:· )?(?:balance|余额) = (\d+)$/.exec(label.trim())?.slice(1).map(Number) ?? []);
 }
