@@ -53,7 +53,7 @@ mod tests {
         for (full, short) in [
             ("<raft_core::node::Node>::advance", "Node::advance"),
             ("<raft_core::node::Node>::step::{closure#1}::{closure#0}", "Node::step::closure::closure"),
-            ("<raft_core::revision::Unhashed<bool> as core::ops::deref::Deref>::deref", "Unhashed::deref"),
+            ("<raft_core::shared_vec::SharedVec<bool> as core::clone::Clone>::clone", "SharedVec::clone"),
             ("<raft_core::shared_vec::SharedVec<raft_core::log::Entry>>::get", "SharedVec::get"),
             ("core::mem::take::<alloc::vec::Vec<u8>>", "mem::take"),
             ("<u64 as core::cmp::Ord>::cmp", "u64::cmp"),
