@@ -1,10 +1,11 @@
 //! Dissertation §4.2.2 and §4.2.3: leaders that remove themselves, and servers that nobody needs any more.
 
 use raft_core::{
-    CommitBlock, Event, FollowerReason, LogIndex, MembershipChange, MessageKind, NodeId, Role, Rule, Term, VoteDenial,
+    AppendOutcome, CommitBlock, Event, FollowerReason, LogIndex, MembershipChange, MessageKind, NodeId, Ready, Role,
+    Rule, Term, VoteDenial,
 };
 
-use crate::harness::{Cluster, on_link};
+use crate::harness::{Cluster, accepted, append_reply, installed, on_link, received, snapshot_replied};
 
 const fn remove(id: u64) -> MembershipChange {
     MembershipChange::Remove(NodeId(id))
@@ -223,4 +224,32 @@ fn dissertation_4_2_rolling_replacement() {
     }
     assert!(matches!(cluster.leaders()[..], [4..=6]));
     assert!(cluster.node(4).log().configuration_index() > LogIndex(9));
+}
+
+/// Goal: a reply is safe while the list of followers shrinks or is emptied, also from a server that has left the list.
+/// Method: remove each server in turn, the leader too. After each delivery, a copy of every node gets every kind of reply.
+#[test]
+fn dissertation_4_2_2_replies_are_survived_during_a_removal() {
+    for removed in 1..=3 {
+        let mut cluster = led_by_1(3);
+        let index = cluster.change(1, &remove(removed));
+        let conflict = AppendOutcome::Conflict { prev_log_index: index, conflict_index: index, conflict_term: None };
+        while cluster.deliver(|_| true) {
+            for (from, to) in (1..=4).flat_map(|from| (1..=3).map(move |to| (from, to))) {
+                let term = cluster.node(to).current_term().0;
+                for reply in [
+                    accepted(from, to, term, index.0),
+                    append_reply(from, to, term, conflict),
+                    snapshot_replied(from, to, term, installed(index.0)),
+                    snapshot_replied(from, to, term, received(index.0, 0)),
+                ] {
+                    let mut node = cluster.node(to).clone();
+                    node.step(reply);
+                    node.drain_into(&mut Ready::default());
+                    assert_eq!(node.progress().is_empty(), !node.role().is_leader());
+                }
+            }
+        }
+        assert_eq!(cluster.commit(1), index.0);
+    }
 }

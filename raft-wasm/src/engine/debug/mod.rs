@@ -94,10 +94,6 @@ fn variables(node: &Node) -> Value {
         .progress()
         .iter()
         .map(|it| json!({ "server": it.id().0, "nextIndex": it.next_index().0, "matchIndex": it.match_index().0 }));
-    // While a leader sends to its followers, their progress is moved out of the node, into a local variable.
-    let is_moved = node.role().is_leader()
-        && node.progress().is_empty()
-        && log.configuration().members().iter().any(|&id| id != node.id());
     json!({
         "id": node.id().0,
         "role": raft_sim::RoleName::from(node.role()),
@@ -108,6 +104,6 @@ fn variables(node: &Node) -> Value {
         "lastApplied": node.last_applied().0,
         "log": entries.collect::<Vec<_>>(),
         "votes": votes.collect::<Vec<_>>(),
-        "progress": (!is_moved).then(|| progress.collect::<Vec<_>>()),
+        "progress": progress.collect::<Vec<_>>(),
     })
 }

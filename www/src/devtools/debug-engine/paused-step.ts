@@ -3,11 +3,9 @@
 import { RaftError } from '../../engine.js';
 import { withAsyncStack } from '../async-stack.js';
 import { noteRead } from '../reader/condition-hint.js';
-import type { Frames } from '../reader/frames.js';
 import { withRustGlobals } from '../reader/globals.js';
 import type { NodeInput } from './handler-calls.js';
 import type { PreparedStep } from './prepare-step.js';
-import type { Fields } from './rust-value.js';
 import type { NodeVariables } from './step-into.js';
 
 interface DebuggedStep extends Omit<PreparedStep, 'call'> {
@@ -63,7 +61,7 @@ export function steppedInput(): NodeInput | undefined {
 export function steppedNode(server?: number): NodeVariables | undefined {
   if (!current) return undefined;
   noteRead('raft.node');
-  const { engine, memory, frames } = current;
+  const { engine, memory } = current;
   // The paused step may be in the allocator, or have a frame above the stack pointer. This call must leave no trace.
   const saved = new Uint8Array(memory.buffer).slice();
   engine.refreshing.value = 0;
@@ -71,25 +69,11 @@ export function steppedNode(server?: number): NodeVariables | undefined {
     const json = engine.debugNode(server ?? current.server() ?? 0);
     if (json === undefined) return undefined;
     const { id, role, currentTerm, votedFor, ...rest }: NodeVariables = JSON.parse(json);
-    const node = { id, role, currentTerm, votedFor, ...rest };
-    return node.progress ? node : withMovedProgress(node, frames);
+    return { id, role, currentTerm, votedFor, ...rest };
   } catch {
     throw new RaftError('engineBusy', 'the node cannot be read at this instruction: step to the next line');
   } finally {
     new Uint8Array(memory.buffer).set(saved);
     engine.refreshing.value = 1;
   }
-}
-
-/** While a leader sends to its followers, a local variable holds their progress. If none does, reading `progress` throws. */
-function withMovedProgress(node: NodeVariables, frames: Frames | null): NodeVariables {
-  const peers = frames?.readAll('progress').find(Array.isArray) as Fields[] | undefined;
-  const progress = peers?.map((it) => ({ server: it.id, nextIndex: it.next_index, matchIndex: it.match_index }));
-  if (progress?.length) return Object.assign(node, { progress });
-  return Object.defineProperty(node, 'progress', {
-    enumerable: false,
-    get(): never {
-      throw new RaftError('engineBusy', "the leader does not hold its followers' progress at this line");
-    },
-  });
 }

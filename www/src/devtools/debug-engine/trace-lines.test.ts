@@ -15,7 +15,8 @@ const tags = ['full'];
 type Node = Fields & {
   id: number;
   log: { entries: { index: number; term: number; kind: Fields }[] };
-  state: Fields & { 0?: [number, boolean][]; progress?: Fields[] };
+  state: 'Leader' | (Fields & { 0?: [number, boolean][] });
+  leadership: { progress: Fields[] };
 };
 
 async function scenario(name: string): Promise<Cluster> {
@@ -102,22 +103,18 @@ test('`self` agrees with `raft.node()` at each line of a handler', { tags }, asy
     expect(pairs.length).toBeGreaterThan(20);
     for (const [node, expected] of pairs) {
       expect(expected, kind).toMatchObject({
-        role: typeNameOf(node.state).replace(/^./, (it) => it.toLowerCase()),
+        role: node.state === 'Leader' ? 'leader' : typeNameOf(node.state).replace(/^./, (it) => it.toLowerCase()),
         currentTerm: node.current_term,
         votedFor: node.voted_for === 'None' ? null : node.voted_for,
         commitIndex: node.commit_index,
         lastApplied: node.last_applied,
         log: node.log.entries.map(({ index, term }) => ({ index, term })),
-        votes: (node.state[0] ?? []).map(([server, granted]) => ({ server, granted })),
-        // The engine gives `null` while a leader does not hold its followers' progress.
-        progress:
-          node.state.progress?.length === 0
-            ? null
-            : (node.state.progress ?? []).map((it) => ({
-                server: it.id,
-                nextIndex: it.next_index,
-                matchIndex: it.match_index,
-              })),
+        votes: (node.state === 'Leader' ? [] : (node.state[0] ?? [])).map(([server, granted]) => ({ server, granted })),
+        progress: node.leadership.progress.map((it) => ({
+          server: it.id,
+          nextIndex: it.next_index,
+          matchIndex: it.match_index,
+        })),
       });
     }
   }

@@ -16,8 +16,6 @@ export interface Frame {
   parameters: number[];
   /** The value of each of `info.names` at the start of the current line. */
   values: Value[];
-  /** The variables in scope at the current line, the innermost first. */
-  inScope?: Variable[];
   /** The `&mut` variables in scope, whose targets can change during a call. */
   borrowed?: Variable[];
 }
@@ -77,7 +75,6 @@ export class Frames {
       for (const variable of inScope)
         frame.values[names.indexOf(variable.name)] ??= this.#read(frame, variable, memory);
       if (this.#options.isLive) {
-        frame.inScope = inScope;
         frame.borrowed = inScope.filter(({ type }) => this.table.types[type]?.name.startsWith('&mut '));
         if (frame.borrowed.length > 0) this.#updateCallers(memory);
       }
@@ -94,13 +91,6 @@ export class Frames {
   clear(): void {
     this.stack.length = 0;
     this.#decoder.clear();
-  }
-
-  /** The present value of each variable with this name, from the outermost function inwards. */
-  readAll(name: string): Value[] {
-    return this.stack.flatMap((frame) =>
-      (frame.inScope ?? []).filter((it) => it.name === name).map((it) => this.#read(frame, it, this.#bytes())),
-    );
   }
 
   /** A method of the log, for example, changes the `self` of the node that called it. */

@@ -1,12 +1,18 @@
 // Hover, watches and the conditions of breakpoints evaluate JavaScript, which finds a Rust name only if it is a global.
 
-import { OPTION } from '../debug-engine/rust-value.js';
+import { type Fields, OPTION, type Value } from '../debug-engine/rust-value.js';
 import { noteRead } from './condition-hint.js';
-import type { Frames } from './frames.js';
+import type { Frame, Frames } from './frames.js';
+
+/** A leader's functions identify a follower by this variable. */
+const POSITION = 'peer_position';
+/** Such a function also has these names, from its first line on: that follower, and all followers. */
+const FOLLOWER_NAMES = ['peer', 'progress'];
 
 /** Runs `work` while each name of a variable, `Some` and `None` are globals. A global that cannot be redefined keeps its meaning. */
 export function withRustGlobals<T>(frames: Frames, work: () => T): T {
-  const names = new Set([...Object.values(frames.table.functions).flatMap((it) => it.names), ...Object.keys(OPTION)]);
+  const variables = Object.values(frames.table.functions).flatMap((it) => it.names);
+  const names = new Set([...variables, ...FOLLOWER_NAMES, ...Object.keys(OPTION)]);
   const originals = new Map([...names].map((name) => [name, Object.getOwnPropertyDescriptor(globalThis, name)]));
   try {
     for (const [name, original] of originals) {
@@ -30,7 +36,21 @@ export function withRustGlobals<T>(frames: Frames, work: () => T): T {
 function lookUp({ stack, table }: Frames, name: string, outside: () => unknown): unknown {
   // At its first instruction, a function has no frame yet. Only the stack trace shows that it is active.
   const paused = table.functions[Number(/wasm-function\[(\d+)\]/.exec(String(new Error().stack))?.[1])];
-  if (paused !== stack.at(-1)?.info && paused?.names.includes(name)) return null;
-  const frame = stack.findLast(({ info }) => info.names.includes(name));
-  return frame ? (frame.values[frame.info.names.indexOf(name)] ?? null) : outside();
+  const isFollowerName = FOLLOWER_NAMES.includes(name);
+  const hasName = ({ names }: Frame['info']) => names.includes(name) || (isFollowerName && names.includes(POSITION));
+  if (paused && paused !== stack.at(-1)?.info && hasName(paused)) return null;
+  const frame = stack.findLast(({ info }) => hasName(info));
+  if (!frame) return outside();
+  return (isFollowerName ? followerValue(frame, name) : undefined) ?? variable(frame, name);
+}
+
+const variable = ({ info, values }: Frame, name: string): Value => values[info.names.indexOf(name)] ?? null;
+
+function followerValue(frame: Frame, name: string): Value | undefined {
+  if (!frame.info.names.includes(POSITION)) return undefined;
+  const leadership = (variable(frame, 'self') as Fields | null)?.leadership as Fields | undefined;
+  const progress = leadership?.progress as Value[] | undefined;
+  if (name === 'progress') return progress;
+  const position = variable(frame, POSITION);
+  return typeof position === 'number' ? progress?.[position] : undefined;
 }
