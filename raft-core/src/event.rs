@@ -97,7 +97,8 @@ pub enum Event {
         first: LogIndex,
         /// Last index removed.
         last: LogIndex,
-        /// Whether one of them was committed. Impossible while all rules are on.
+        /// Whether one of them was committed. With all rules on, this happens only after a disk in the cluster was wiped
+        /// or lost writes that it had reported as durable. A driver should then stop.
         committed: bool,
     },
     /// The log matches the leader's up to an index (§5.3).

@@ -54,6 +54,9 @@ pub struct Options {
     /// Most bytes of the state machine in one `InstallSnapshot`.
     pub max_snapshot_chunk_bytes: usize,
     /// Most bytes of a snapshot, taken here or received, and of the compacted entries that a server retains for followers.
+    ///
+    /// It must be equal on all servers. If a snapshot exceeds a follower's limit, the leader resends it for ever, and no event
+    /// reports the cause.
     pub max_snapshot_bytes: usize,
     /// Most pending reads at one server.
     pub max_pending_reads: usize,

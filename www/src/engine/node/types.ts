@@ -32,7 +32,7 @@ export interface Tuning {
   maxApplyBytes?: number;
   /** Bytes of data in one InstallSnapshot. Default 64 KiB. */
   maxSnapshotChunkBytes?: number;
-  /** Bytes of one snapshot, and of the compacted entries that a node retains. Default 256 MiB. */
+  /** Bytes of one snapshot, and of the compacted entries that a node retains. It must be equal on all servers. Default 256 MiB. */
   maxSnapshotBytes?: number;
   /** Reads that wait at one node. Default 4,096. */
   maxPendingReads?: number;
