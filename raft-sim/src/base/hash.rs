@@ -77,4 +77,19 @@ mod tests {
         assert_ne!(PortableHasher::hash_of(&(1, 2)), PortableHasher::hash_of(&(2, 1)));
         assert_eq!(PortableHasher::hash_of(&0x0123_4567_89AB_CDEF_u64), 0x5FDB_D9A6_3373_FF62);
     }
+
+    /// Goal: a string is hashed as its bytes and then `0xFF`. Stored traces depend on that, but Rust does not promise it
+    /// (rust-lang/rust#134134).
+    ///
+    /// If this fails with a new Rust, change neither this test nor a fixture. Implement `Hasher::write_str` for
+    /// `PortableHasher` with this encoding. If that method is still unstable, write it wherever a string is hashed.
+    #[test]
+    fn a_string_is_hashed_as_its_bytes_and_a_terminator() {
+        for text in ["", "x=1", "longer than one word: 任期"] {
+            let mut expected = PortableHasher::default();
+            expected.write(text.as_bytes());
+            expected.write_u8(0xFF);
+            assert_eq!(PortableHasher::hash_of(&text), expected.finish(), "{text:?}");
+        }
+    }
 }
