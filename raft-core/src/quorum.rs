@@ -55,7 +55,7 @@ impl QuorumRule {
         if len == 0 {
             return u64::MAX;
         }
-        let sorted = if on_heap.is_empty() { &on_stack[..] } else { &on_heap[..] };
+        let sorted = if on_heap.is_empty() { &on_stack[..len] } else { &on_heap[..] };
         sorted[len - self.needed(len)]
     }
 }

@@ -120,6 +120,25 @@ test('`self` agrees with `raft.node()` at each line of a handler', { tags }, asy
   }
 });
 
+test('the reply that commits sorts one value for each server, and visits no arm that did not run', async () => {
+  using cluster = await Cluster.create({ servers: 3, seed: 4, network: { manual: true } });
+  cluster.tickServer(1, 300);
+  cluster.deliverAll();
+  cluster.propose(1, 'x=1');
+  cluster.deliver({ from: 1, to: 2 });
+  cluster.deliver({ from: 2, to: 1 });
+  const { lines, sources } = await traceLines(cluster, last(cluster, 'commitAdvanced').id);
+  expect(lines.find(({ values }) => values.sorted)?.values.sorted).toEqual([1, 2, 2]);
+  const arms = lines.flatMap(
+    ({ file, line }) =>
+      /^ *((?:ProgressState|AppendOutcome)::\w+).* =>/.exec(sources[file]?.split('\n')[line - 1] ?? '')?.[1] ?? [],
+  );
+  expect([...new Set(arms)]).toEqual(['AppendOutcome::Accepted']);
+  const visited = lines.filter(({ name }) => name === 'Node::handle_match').map(({ line }) => line);
+  expect(visited.length).toBeGreaterThan(10);
+  expect(visited).toEqual([...visited].sort((a, b) => a - b));
+});
+
 test('a command on the heap, the entries of a message and a log have their values', async () => {
   using cluster = await Cluster.create({ servers: 3, network: { manual: true } });
   cluster.tickServer(1, 300);
