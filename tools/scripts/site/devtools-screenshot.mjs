@@ -65,12 +65,18 @@ export async function screenshotDevtools(siteUrl, path) {
  * @param {import('playwright-core').Page} tools
  */
 async function stepToRefusal(tools) {
-  for (const key of [...Array(7).fill('F11'), ...Array(9).fill('F10')]) {
-    await tools.keyboard.press(key);
-    // A key that is pressed before the next pause is shown is lost, and two pauses can look alike.
-    await tools.waitForTimeout(4_000);
+  for (const [key, code] of [
+    ['F11', 'fn decide_vote'],
+    ['F10', 'VoteDenial::AlreadyVoted'],
+  ]) {
+    const line = tools.locator('.cm-executionLine', { hasText: code });
+    for (let presses = 0; presses < 20 && !(await line.isVisible()); presses++) {
+      await tools.keyboard.press(key);
+      // A key that is pressed before the next pause is shown is lost, and two pauses can look alike.
+      await tools.waitForTimeout(4_000);
+    }
+    await line.waitFor();
   }
-  await tools.locator('.cm-executionLine', { hasText: 'VoteDenial::AlreadyVoted' }).waitFor();
 }
 
 /** @returns {Promise<number>} */

@@ -12,6 +12,7 @@
 mod bindgen;
 mod instrument;
 mod names;
+mod outline;
 mod parsed;
 mod refresh;
 mod source_map;

@@ -12,7 +12,7 @@ use wasm_encoder::{CustomSection, Encode as _, Module, RawSection};
 use wasmparser::{Operator, Parser, Payload};
 
 use crate::parsed::{Function, Parsed};
-use crate::{names, refresh, symbols};
+use crate::{names, outline, refresh, symbols};
 
 /// Only these sources are mapped. The map names them relative to the workspace, which is the working directory.
 const SOURCES: &str = "raft-core/src/";
@@ -22,6 +22,10 @@ const OTHER: (&str, &str) = (
     "raft-core/other-code.txt",
     "This code is derived, or is in the simulator or a library, and has no source here. Step out to return.\n",
 );
+
+/// Containers and getters, which hold no rule of Raft. They are on the ignore list, so that Step into passes them.
+const HELPERS: [&str; 8] =
+    ["entry.rs", "node/view.rs", "payload.rs", "ready.rs", "revision.rs", "rules.rs", "shared_vec.rs", "types.rs"];
 
 /// From an address on: a file and a line (from 1), or code without source.
 pub(crate) type Lines = BTreeMap<u64, Option<(String, u64)>>;
@@ -39,7 +43,7 @@ pub(crate) type Sources = BTreeMap<String, Vec<String>>;
 pub(crate) fn extract(wasm: &[u8], url: &str, keep_dwarf: bool) -> Result<(Vec<u8>, String)> {
     let parsed = Parsed::new(wasm)?;
     let rows = read_lines(&parsed)?;
-    let sources = read_sources(&rows)?;
+    let mut sources = read_sources(&rows)?;
     ensure!(!sources.is_empty(), "the module has no line tables for {SOURCES}");
     let mut lines = Lines::from([(0, None)]);
     for function in &parsed.functions {
@@ -78,8 +82,10 @@ pub(crate) fn extract(wasm: &[u8], url: &str, keep_dwarf: bool) -> Result<(Vec<u
     let mut data = Vec::new();
     url.encode(&mut data);
     add_section("sourceMappingURL", &data);
-    let (lines, columns) = rewritten.map_or((lines, Columns::new()), |it| (it.lines, it.columns));
-    Ok((module.finish(), write_map(&lines, &columns, code_start, &sources)))
+    let (mut lines, columns) = rewritten.map_or((lines, Columns::new()), |it| (it.lines, it.columns));
+    let module = module.finish();
+    outline::add(&Parsed::new(&module)?, &mut lines, &mut sources)?;
+    Ok((module, write_map(&lines, &columns, code_start, &sources)))
 }
 
 /// A branch continues after the `end` of its block, and so passes a breakpoint there.
@@ -190,7 +196,8 @@ fn write_map(lines: &Lines, columns: &Columns, code_start: u64, texts: &Sources)
     }
 
     let mut contents: Vec<String> = sources.iter().map(|&file| texts[file].join("\n")).collect();
-    let ignored = [sources.len()];
+    let is_helper = |&at: &usize| sources[at].strip_prefix(SOURCES).is_some_and(|it| HELPERS.contains(&it));
+    let ignored: Vec<usize> = (0..sources.len()).filter(is_helper).chain([sources.len()]).collect();
     sources.push(OTHER.0);
     contents.push(OTHER.1.to_owned());
     let map = json!({
@@ -200,8 +207,8 @@ fn write_map(lines: &Lines, columns: &Columns, code_start: u64, texts: &Sources)
         "names": [],
         "mappings": segments.join(","),
         "ignoreList": ignored,
-        // Firefox reads only this one.
-        "x_google_ignoreList": ignored,
+        // Firefox reads only this one. It lacks the helpers, because Firefox disables the breakpoints of an ignored source.
+        "x_google_ignoreList": [sources.len() - 1],
     });
     map.to_string()
 }

@@ -104,8 +104,9 @@ test('every mapped line can hold a breakpoint, and derived code has no lines', {
   const wasm = await WebAssembly.compileStreaming(fetch(new URL('raft_debug_bg.wasm', site.url)));
   // With DWARF in the module, Chrome ignores the source map.
   for (const name of ['.debug_info', '.debug_line']) expect(WebAssembly.Module.customSections(wasm, name)).toEqual([]);
-  const lines = (await mappedRanges(site.url)).filter(({ isIgnored }) => !isIgnored);
-  expect(lines.filter(({ file, text }) => !file.startsWith('raft-core/src/') || text.startsWith('#['))).toEqual([]);
+  const lines = (await mappedRanges(site.url)).filter(({ file }) => file.endsWith('.rs'));
+  const isKnown = (file: string) => file.startsWith('raft-core/src/') || file === 'raft-core/driver-outline.rs';
+  expect(lines.filter(({ file, text }) => !isKnown(file) || text.startsWith('#['))).toEqual([]);
   expect(lines.filter(({ text }) => /\bfn /.test(text)).length).toBeGreaterThan(200);
   const heads = lines.filter(({ text }) => /\bfn /.test(text));
   const prologues = new Set(heads.flatMap(({ file, line, column }) => (column > 0 ? `${file}:${line}` : [])));

@@ -140,7 +140,6 @@ impl World {
             Action::Heartbeat { server } => self.with_node(NodeId(*server), Node::fire_heartbeat),
             Action::Propose { server, command } => {
                 outcome.index = self.propose_at(NodeId(*server), command.as_bytes()).map(|index| index.0);
-                self.settle(NodeId(*server));
             }
             client_action!(_) => {
                 if let Some((operation, index)) = manual::act(self, action) {

@@ -26,7 +26,9 @@ impl World {
     }
 
     pub(super) fn propose_at(&mut self, id: NodeId, command: &[u8]) -> Option<LogIndex> {
-        self.ask(Some(id), |node| node.propose(command.into())).map(|(_, index)| index)
+        let index = self.ask(Some(id), |node| node.propose(command.into())).map(|(_, index)| index);
+        self.settle(id);
+        index
     }
 
     /// Makes a request of a server, or of the leader that a client would find. A refusal is recorded as an event.
@@ -82,17 +84,21 @@ impl World {
             }
             _ => return self.take_write(id, operation, request),
         };
+        self.take_read(id, operation, request, mode);
+        None
+    }
+
+    fn take_read(&mut self, id: NodeId, operation: OperationId, request: u32, mode: ReadMode) {
         if self.inject_read(id, operation, request, mode) {
-            return None;
+            return;
         }
         let read = ReadId(u64::from(request) << 32 | u64::from(operation.0));
         if self.ask(Some(id), |node| node.read_index(read, mode)).is_none() {
             self.reply_refused(id, operation, request);
-            return None;
+            return;
         }
         self.clients.wait_for(id, operation, request, Wait::Node);
         self.settle(id);
-        None
     }
 
     fn take_write(&mut self, id: NodeId, operation: OperationId, request: u32) -> Option<LogIndex> {
