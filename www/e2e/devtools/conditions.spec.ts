@@ -40,14 +40,18 @@ test.for([
   ['peer.next_index <= self.log.last_included_index()', SNAPSHOT],
   ['earlier_vote.is_some()', VOTE],
   ['term == self.current_term()', VOTE],
-  ['self.state == "Follower"', VOTE],
+  ['self.state === "Follower"', VOTE],
+  ['peer.id == NodeId(3)', SNAPSHOT],
+  ['peer.next_index.prev() > 0', SNAPSHOT],
   ["raft.input().type == 'requestVote'", VOTE],
 ] as const)('%s gets one hint', { tags }, async ([condition, line]) => {
   const { page, hints, breakAt } = await open();
   await breakAt(line, condition);
   await page.evaluate(RUN);
   await page.evaluate(`raft.seek(0); ${RUN}`);
-  await expect(hints()).resolves.toEqual([expect.stringMatching(/never stopped.*no \(\).*!= None.*at the pause/s)]);
+  await expect(hints()).resolves.toEqual([
+    expect.stringMatching(/never stopped.*no \(\).*!= None.*plain numbers.*at the pause/s),
+  ]);
 });
 
 test('a pause gives no hint, and a name that was tried there gets one in a condition', { tags }, async () => {

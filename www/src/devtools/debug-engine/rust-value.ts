@@ -40,3 +40,28 @@ export function createStruct(name: string): Fields {
   }
   return new Struct();
 }
+
+/** A value on one line. The parts that begin after `room` characters become an ellipsis. */
+export function preview(value: Value, room: number): string {
+  if (typeof value !== 'object' || value === null) return value === null ? '?' : String(value);
+  const isList = Array.isArray(value);
+  const name = isList ? '' : typeNameOf(value);
+  const isTuple = isList || '0' in value;
+  const parts: string[] = [];
+  let left = room - name.length;
+  for (const [key, part] of Object.entries(value)) {
+    if (left <= 0) {
+      parts.push('…');
+      break;
+    }
+    const label = isTuple ? '' : `${key}: `;
+    const text = label + preview(part, left - label.length);
+    parts.push(text);
+    left -= text.length + 2;
+  }
+  // A debugger's long list has holes where its items were not read.
+  if (isList && value.length > 0 && !Object.hasOwn(value, 0)) parts.unshift('…');
+  if (isList && value.length > 0 && !Object.hasOwn(value, value.length - 1) && parts.at(-1) !== '…') parts.push('…');
+  const inner = parts.join(', ');
+  return isList ? `[${inner}]` : isTuple ? `${name}(${inner})` : `${name} { ${inner} }`;
+}

@@ -132,6 +132,28 @@ test.for(['send_entries', 'send_append', 'send_snapshot_if_needed'])(
   },
 );
 
+test('a variant with fields equals its name, and keeps its fields', async () => {
+  using cluster = await withEntries(6);
+  cluster.crash(3);
+  cluster.propose(1, 'x=2');
+  cluster.deliverAll();
+  cluster.restart(3);
+  cluster.propose(1, 'x=3');
+  cluster.deliver({ from: 1, to: 3 });
+  cluster.deliver({ from: 3, to: 1 });
+  const expression = `[outcome == 'Conflict', outcome == 'Accepted', self.state == 'Leader', outcome.conflict_index]`;
+  expect((await evaluateIn(cluster, 'handle_append_reply', expression))[0]).toEqual([true, false, true, 7]);
+});
+
+test('a template literal shows the content of a value, and marks what was not read', async () => {
+  using cluster = await withEntries(100);
+  cluster.propose(1, 'x=2');
+  const text = async (name: string) => (await evaluateIn(cluster, 'send_entries', `\`\${${name}}\``)).at(-1);
+  expect(await text('batch.entries')).toBe('[Entry { term: 2, kind: Command(“x=2”) }]');
+  expect(await text('peer')).toMatch(/^Progress \{ id: 3, match_index: 100, /);
+  expect(await text('self.log.entries')).toMatch(/^\[…, Entry \{ index: 70, .*…\]$/);
+});
+
 test('Node::compact has lines, and its request stays the input while the leader sends the snapshot', async () => {
   using cluster = await withEntries(6);
   cluster.crash(3);

@@ -12,7 +12,8 @@ const PROBED = /^(then|toJSON|splice|-?\d+)$/;
 
 const HINT = 'If a breakpoint’s condition never stopped, it was false, or it threw an error that Chrome hides.';
 const USUAL_CAUSES =
-  'A field takes no (), as in `self.current_term`. An Option is compared with None, as in `self.voted_for != None`.';
+  'A field takes no (), as in `self.current_term`. An Option is compared with None, as in `self.voted_for != None`. ' +
+  'Ids, terms and indexes are plain numbers, as in `peer.id == 3` or `peer.next_index - 1`.';
 const REMEDY = 'To try a condition, remove it from the breakpoint, and enter it in the console at the pause.';
 
 /** A member that `value` lacks. */

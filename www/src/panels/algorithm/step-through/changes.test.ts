@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createStruct, type Fields } from '../../../devtools/debug-engine/rust-value.js';
-import { changesBetween, isWithin, preview } from './changes.js';
+import { createStruct, type Fields, preview } from '../../../devtools/debug-engine/rust-value.js';
+import { changesBetween, isWithin } from './changes.js';
 
 const struct = (name: string, fields: Fields) => Object.assign(createStruct(name), fields);
 const entry = (term: number) => struct('Entry', { term });

@@ -1,4 +1,4 @@
-// The values of a traced line as text, and how they differ from those of an earlier line.
+// The parts of a traced line's values, and how they differ from those of an earlier line.
 
 import { type Fields, typeNameOf, type Value } from '../../../devtools/debug-engine/rust-value.js';
 
@@ -35,28 +35,6 @@ export function partsOf(value: Value[] | Fields, path: string): Part[] {
     path: `${path}[${offset + i}]`,
     value: part,
   }));
-}
-
-/** A value on one line. The parts that begin after `room` characters become an ellipsis. */
-export function preview(value: Value, room: number): string {
-  if (!isCompound(value)) return value === null ? '?' : String(value);
-  const isList = Array.isArray(value);
-  const name = isList ? '' : typeNameOf(value);
-  const isTuple = isList || '0' in value;
-  const parts: string[] = [];
-  let left = room - name.length;
-  for (const [key, part] of Object.entries(value)) {
-    if (left <= 0) {
-      parts.push('…');
-      break;
-    }
-    const label = isTuple ? '' : `${key}: `;
-    const text = label + preview(part, left - label.length);
-    parts.push(text);
-    left -= text.length + 2;
-  }
-  const inner = parts.join(', ');
-  return isList ? `[${inner}]` : isTuple ? `${name}(${inner})` : `${name} { ${inner} }`;
 }
 
 /** The smallest parts that differ. A variable that has gone out of scope has not changed. */

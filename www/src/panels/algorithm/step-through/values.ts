@@ -1,8 +1,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
-import type { Fields, Value } from '../../../devtools/debug-engine/rust-value.js';
-import { type Change, isCompound, isWithin, type Part, partsOf, preview } from './changes.js';
+import { type Fields, preview, type Value } from '../../../devtools/debug-engine/rust-value.js';
+import { type Change, isCompound, isWithin, type Part, partsOf } from './changes.js';
 import type { StepWords } from './strings.js';
 
 /** Characters of a preview, for a variable that can be expanded and for a change. */
