@@ -74,6 +74,26 @@ test('the rules are visited in turn, also those that share a line', async () => 
   expect(repeat(cursor, 'previousRule', () => cursor.rule.rule).reverse()).toEqual(forwards);
 });
 
+test('Next line passes every rule of a write, of its append and of its commit, and Back retraces it', async () => {
+  using cluster = await Cluster.create({ servers: 3, seed: 4, network: { manual: true } });
+  cluster.tickServer(1, 300);
+  cluster.deliverAll();
+  for (const act of [
+    () => cluster.client('a').put('x', '1'),
+    () => cluster.deliver({ from: 1, to: 2 }),
+    () => cluster.deliver({ from: 2, to: 1 }),
+  ]) {
+    act();
+    const cursor = await open(cluster, explainStep(cluster, cluster.frame().header.step));
+    expect(cursor.stops.length).toBeGreaterThan(1);
+    repeat(cursor, 'back', () => {});
+    const visited = repeat(cursor, 'over', () => cursor.at);
+    expect(visited).toEqual(expect.arrayContaining(cursor.stops.map(({ at }) => at)));
+    expect(visited.map((at) => cursor.lines[at]?.name).join()).not.toMatch(/Log::|request_read_index/);
+    expect(repeat(cursor, 'back', () => cursor.at).reverse()).toEqual(visited);
+  }
+});
+
 test('Into skips accessors and containers, and passes every rule', async () => {
   const cursor = await openStep('figure-8', 135);
   repeat(cursor, 'back', () => {});
@@ -123,6 +143,6 @@ test('a moved value is neither listed as a change nor shown as freed memory', as
   cursor.move('out');
   expect(cursor.line).toMatchObject({ name: 'Node::handle_install_snapshot', values: { data: null } });
   expect(new Set(cursor.changed.changes.map(({ path }) => path.split('.')[0]))).toEqual(new Set(['self']));
-  cursor.move('back');
+  while (cursor.move('back') && cursor.line.name !== 'Node::handle_install_snapshot');
   expect(cursor.line.values.data).toMatch(/^“/);
 });

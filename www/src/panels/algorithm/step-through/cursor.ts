@@ -25,6 +25,8 @@ export class Cursor {
   /** In the order in which their lines ran. Several rules can share a line. */
   readonly stops: Stop[];
   readonly #sources: LineTrace['sources'];
+  /** The calls that hold a rule, directly or in a call of their own. */
+  readonly #ruleCalls: Set<number>;
   at: number;
   /** It stays selected until the line of another rule is marked. */
   rule: Applied;
@@ -33,6 +35,8 @@ export class Cursor {
     this.lines = withoutMovedValues(trace);
     this.stops = stopsOf(this.lines, applied);
     this.#sources = trace.sources;
+    const active = this.stops.flatMap(({ at }) => callStack(this.lines, at));
+    this.#ruleCalls = new Set(active.map((at) => (this.lines[at] as TracedLine).call));
     this.rule = selected;
     this.at = this.stop?.at ?? 0;
   }
@@ -82,16 +86,20 @@ export class Cursor {
       return stop?.at === at ? stops[stops.indexOf(stop) + 1] : stops.find((other) => other.at > at);
     const target = stop && lines[stop.at];
     if (move === 'rule' && (target?.file !== line.file || target.line !== line.line)) return stop;
-    const to = move === 'rule' ? nextVisit(lines, at, line) : MOVES[move](lines, at, (i) => this.#isSkipped(i));
+    const to = move === 'rule' ? nextVisit(lines, at, line) : this.#lineAfter(move);
     if (to < 0) return undefined;
     return [stop, ...stops].find((other) => other?.at === to) ?? { rule, at: to };
+  }
+
+  #lineAfter(move: keyof typeof MOVES): number {
+    if (move === 'into') return MOVES.into(this.lines, this.at, (i) => this.#isSkipped(i));
+    return MOVES[move](this.lines, this.at, this.#ruleCalls);
   }
 
   /** Whether Into steps over the call that begins at this index. */
   #isSkipped(at: number): boolean {
     const { file, line, name, call } = this.lines[at] as TracedLine;
-    const hasStop = (stop: Stop) => callStack(this.lines, stop.at).some((i) => this.lines[i]?.call === call);
-    if (name === 'Log::is_up_to_date' || this.stops.some(hasStop)) return false;
+    if (name === 'Log::is_up_to_date' || this.#ruleCalls.has(call)) return false;
     if (name === 'Node::event' || CONTAINERS.test(file)) return true;
     return ACCESSOR.test(functionAround(this.#sources[file] ?? '', line).lines.join('\n'));
   }

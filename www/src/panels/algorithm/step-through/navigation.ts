@@ -21,9 +21,17 @@ function isInCallOrCaller(lines: Lines, at: number): (line: Lines[number]) => bo
 const afterCall = (lines: Lines, at: number): number =>
   after(lines, at, ({ call, depth }) => call !== lines[at]?.call && depth <= (lines[at]?.depth ?? 0));
 
+/** Tests whether a line is in the call at `at`, in a caller, or in one of the `entered` calls. */
+function isOnPath(lines: Lines, at: number, entered?: ReadonlySet<number>): (line: Lines[number]) => boolean {
+  const isActive = isInCallOrCaller(lines, at);
+  return (line) => isActive(line) || entered?.has(line.call) === true;
+}
+
 export const MOVES = {
-  back: (lines: Lines, at: number): number => before(lines, at, isInCallOrCaller(lines, at)),
-  over: (lines: Lines, at: number): number => after(lines, at, isInCallOrCaller(lines, at)),
+  back: (lines: Lines, at: number, entered?: ReadonlySet<number>): number =>
+    before(lines, at, isOnPath(lines, at, entered)),
+  over: (lines: Lines, at: number, entered?: ReadonlySet<number>): number =>
+    after(lines, at, isOnPath(lines, at, entered)),
   /** `isSkipped` gets the index of a call's first line. */
   into(lines: Lines, at: number, isSkipped = (_: number) => false): number {
     const isActive = isInCallOrCaller(lines, at);
