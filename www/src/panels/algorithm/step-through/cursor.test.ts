@@ -74,7 +74,7 @@ test('the rules are visited in turn, also those that share a line', async () => 
   expect(repeat(cursor, 'previousRule', () => cursor.rule.rule).reverse()).toEqual(forwards);
 });
 
-test('Next line passes every rule of a write, of its append and of its commit, and Back retraces it', async () => {
+test('Next line passes every rule of a write, of its append and of its commit', async () => {
   using cluster = await Cluster.create({ servers: 3, seed: 4, network: { manual: true } });
   cluster.tickServer(1, 300);
   cluster.deliverAll();
@@ -90,7 +90,6 @@ test('Next line passes every rule of a write, of its append and of its commit, a
     const visited = repeat(cursor, 'over', () => cursor.at);
     expect(visited).toEqual(expect.arrayContaining(cursor.stops.map(({ at }) => at)));
     expect(visited.map((at) => cursor.lines[at]?.name).join()).not.toMatch(/Log::|request_read_index/);
-    expect(repeat(cursor, 'back', () => cursor.at).reverse()).toEqual(visited);
   }
 });
 
@@ -143,6 +142,6 @@ test('a moved value is neither listed as a change nor shown as freed memory', as
   cursor.move('out');
   expect(cursor.line).toMatchObject({ name: 'Node::handle_install_snapshot', values: { data: null } });
   expect(new Set(cursor.changed.changes.map(({ path }) => path.split('.')[0]))).toEqual(new Set(['self']));
-  while (cursor.move('back') && cursor.line.name !== 'Node::handle_install_snapshot');
+  cursor.move('back');
   expect(cursor.line.values.data).toMatch(/^“/);
 });

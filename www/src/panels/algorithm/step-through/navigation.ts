@@ -21,17 +21,13 @@ function isInCallOrCaller(lines: Lines, at: number): (line: Lines[number]) => bo
 const afterCall = (lines: Lines, at: number): number =>
   after(lines, at, ({ call, depth }) => call !== lines[at]?.call && depth <= (lines[at]?.depth ?? 0));
 
-/** Tests whether a line is in the call at `at`, in a caller, or in one of the `entered` calls. */
-function isOnPath(lines: Lines, at: number, entered?: ReadonlySet<number>): (line: Lines[number]) => boolean {
-  const isActive = isInCallOrCaller(lines, at);
-  return (line) => isActive(line) || entered?.has(line.call) === true;
-}
-
 export const MOVES = {
-  back: (lines: Lines, at: number, entered?: ReadonlySet<number>): number =>
-    before(lines, at, isOnPath(lines, at, entered)),
-  over: (lines: Lines, at: number, entered?: ReadonlySet<number>): number =>
-    after(lines, at, isOnPath(lines, at, entered)),
+  back: (lines: Lines, at: number): number => before(lines, at, isInCallOrCaller(lines, at)),
+  /** Steps over every call but those in `entered`. */
+  over(lines: Lines, at: number, entered?: ReadonlySet<number>): number {
+    const isActive = isInCallOrCaller(lines, at);
+    return after(lines, at, (line) => isActive(line) || entered?.has(line.call) === true);
+  },
   /** `isSkipped` gets the index of a call's first line. */
   into(lines: Lines, at: number, isSkipped = (_: number) => false): number {
     const isActive = isInCallOrCaller(lines, at);
