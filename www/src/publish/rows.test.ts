@@ -173,6 +173,7 @@ test.for([
   ['write x = 1; snapshot S1; highlight snapshot', 'Snapshot of S1 (index 2, term 1): x=1'],
   ['write x = 1; crash S2; highlight destroyed', 'lost for good'],
   ['write x = 1; wait 200ms; isolate S3; write x = 2', 'applied: x = 2'],
+  ['append B', 'append B'],
   ['cut S1 S3', 'cut from S1'],
   ['cut S1 -> S3; write x = 1 nowait; wait for AppendEntries', 'message lost'],
   ['write x = 1; isolate S3; write x = 2; read x from S3 local', '1 (stale)'],
@@ -187,6 +188,16 @@ test.for([650, 314])('long values that differ look different at %i px', async (w
   expect(old).toMatch(/….*1.*…/);
   expect(latest).toMatch(/….*3.*…/);
 });
+
+test.for([650, 314])(
+  'after a violation, the lost write and the states that differ are whole at %i px',
+  async (width) => {
+    const lines = 'partition S1 S2; write rent = paid; elect S3; write gas = paid as B; heal; wait 300ms';
+    const drawing = await drawLast(`rule majority off; elect S1; ${lines}`, width);
+    const count = (id: number) => textsOf(drawing, id).filter((text) => text.endsWith('rent = paid')).length;
+    expect([count(1), count(3)]).toEqual([2, 0]);
+  },
+);
 
 test('the clients that have no line are counted, and a highlighted one has its line', async () => {
   const drawing = await drawLast(`${TEN_CLIENTS}; highlight client:A`);

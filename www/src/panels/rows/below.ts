@@ -133,13 +133,15 @@ export const sentencesOf = (facts: Facts, cast: Cast, x: number, font: number): 
   );
 
 const labelOf = (name: string, { isNarrow, t }: Cast): string =>
-  isNarrow || name.length > 1 ? name : wordsOf(t).client(name);
+  isNarrow || !/^\w$/.test(name) ? name : wordsOf(t).client(name);
 
 const serverText = (id: number, { initials, names, t }: Cast): string =>
   (initials[id - 1] === t.serverName(id) ? initials : names)[id - 1] ?? '';
 
 const requestOf = ({ operation }: ClientFact, t: CoreStrings): string =>
-  requestText(operation, t.isLabel(operation.key, operation.value), Infinity);
+  operation.kind === 'put' && t.isLabel(operation.key, operation.value)
+    ? `append ${operation.key}`
+    : requestText(operation, false, Infinity);
 
 const answerOf = (client: ClientFact, t: CoreStrings, value = valueText(client.operation.value, Infinity)): string =>
   client.operation.outcome ? outcomeText(client, value, t) : t.figure.waiting;

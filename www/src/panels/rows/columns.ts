@@ -8,7 +8,7 @@ import { type Cell, cellsOf, type Reference } from '../../model/logs/log-cells.j
 import { LogHistory } from '../../ui/logs/log-history.js';
 import { readLogs } from '../../ui/logs/read.js';
 import { contextAt, isNamedIn, labelsInPost } from '../../ui/logs/step-context.js';
-import { type EntryText, foldedPx, GAP, wholePx } from './entry-text.js';
+import { type EntryText, foldedPx, GAP, oneLinePx, wholePx } from './entry-text.js';
 import type { Facts, RowsScene } from './facts.js';
 import { most, range, sum, unique } from './lists.js';
 import { SMALL } from './pen.js';
@@ -78,7 +78,7 @@ export function readSlots({ run, story, highlight, t, opened }: RowsScene): Logs
         const lost = cell.overwritten;
         const struck = lost && { ...lost.entry, text: labelsInPost(lost.entry, lost.labels, given)[0] ?? '' };
         const isHighlighted = hasEntry(highlight, row.id, index, index);
-        const isNamed = own !== undefined && isNamedIn(caption, own);
+        const isNamed = [own, struck].some((one) => one && isNamedIn(caption, one));
         return [row.id, { cell, entry, struck, isHighlighted, isNamed }];
       });
       if (index <= end || slots.some(([, { struck }]) => struck)) logs.slots.set(index, new Map(slots));
@@ -100,9 +100,16 @@ export function columnsAt(plan: Plan, { servers }: Facts, { slots }: Logs, opene
     const own = [...byServer.values()];
     const entries = own.flatMap(({ entry, struck }) => [entry ?? [], struck ?? []].flat());
     const folded = foldedPx({ index, term: most(entries.map(({ term }) => term)) }, plan);
-    const whole = most([folded, plan.columns.get(index) ?? 0, ...entries.map((entry) => wholePx(entry, plan))]);
+    const shared = own.some(({ struck }) => struck) ? most(entries.map((entry) => oneLinePx(entry, plan))) : 0;
+    const isMeant = index === opened || own.some((slot) => slot.isNamed || slot.isHighlighted || isLoss(slot));
+    const whole = most([
+      folded,
+      isMeant ? shared : 0,
+      plan.columns.get(index) ?? 0,
+      ...entries.map((entry) => wholePx(entry, plan)),
+    ]);
     const worth = index === opened ? WORTH.opened : worthOf(own, index === end);
-    return { index, folded, whole, worth, look: own.map(lookOf).join(), isCompacted: entries.length === 0 };
+    return { index, folded, whole, shared, worth, look: own.map(lookOf).join(), isCompacted: entries.length === 0 };
   });
   const queue = indexes.toSorted((a, b) => a.worth - b.worth || a.index - b.index);
   const rank = new Map(queue.map(({ index }, i) => [index, i]));
@@ -159,6 +166,11 @@ export function columnsAt(plan: Plan, { servers }: Facts, { slots }: Logs, opene
   let columns: Column[] = [];
   for (columns of choices()) if (widthOf(columns) <= logPx) break;
   const whole = columns.filter(({ kind }) => kind === 'whole');
+  // Any other overwritten command takes only room that is left.
+  for (const column of whole) {
+    const wanted = Number(indexes.find(({ index }) => index === column.first)?.shared) - column.px;
+    column.px += Math.max(0, Math.min(wanted, logPx - widthOf(columns)));
+  }
   const slack = Math.floor((logPx - widthOf(columns)) / whole.length);
   if (whole.length < columns.length) for (const column of whole) column.px += Math.min(12, slack);
   return columns.map((column, i) => ({ ...column, x: plan.logX + widthOf(columns.slice(0, i)) }));
@@ -166,9 +178,12 @@ export function columnsAt(plan: Plan, { servers }: Facts, { slots }: Logs, opene
 
 export const widthOf = (columns: Column[]): number => sum(columns.map(({ px }) => px));
 
+/** A committed entry was overwritten here. */
+const isLoss = ({ cell }: Slot): boolean => (cell.overwritten?.was ?? 'uncommitted') !== 'uncommitted';
+
 function worthOf(slots: Slot[], isNewest: boolean): number {
   if (slots.some(({ isHighlighted }) => isHighlighted)) return WORTH.highlighted;
-  if (slots.some(({ isNamed }) => isNamed)) return WORTH.named;
+  if (slots.some((slot) => slot.isNamed || isLoss(slot))) return WORTH.named;
   const hasCommand = slots.some(({ entry }) => entry?.text && entry.kind !== 'noop');
   if (isNewest && hasCommand) return WORTH.newest;
   if (slots.some(({ cell, struck }) => struck || (cell.kind === 'entry' && cell.conflict))) return WORTH.unusual;

@@ -58,3 +58,7 @@ export function wholePx(entry: EntryText, style: CellStyle, lines = linesOf(entr
   const whole = Math.ceil(px) + tabPx(entry.term, style) + 2 * style.pad + GAP;
   return Math.min(MAX_CELL, Math.max(whole, foldedPx(entry, style)));
 }
+
+/** The width that an entry needs where it shares its cell with an overwritten one. */
+export const oneLinePx = (entry: EntryText, style: CellStyle): number =>
+  wholePx(entry, { ...style, font: SMALL, pad: style.pad > 5 ? style.pad : 2 }, [linesOf(entry, style).join(' ')]);

@@ -86,7 +86,8 @@ export function drawCell(pen: Pen, area: Area, term: number, isCommitted: boolea
   else if (tab === 0 && term > 0) fill(pen, area, { fill: tintOf(term), fillOpacity: 0.5 });
   if (isConflict) pen.path(hatchLines(area), { stroke: 'danger', strokeOpacity: tab > 0 ? 0.22 : 0.4 });
   if (tab > 0) pen.path(tabPath, isCommitted ? { fill: edgeOf(term), fillOpacity: 0.18 } : { fill: tintOf(term) });
-  if (!isCommitted) fill(pen, area, { stroke: isConflict ? 'danger' : 'line-strong', dash: DASH }, 0.5);
+  if (isConflict || !isCommitted)
+    fill(pen, area, { stroke: isConflict ? 'danger' : 'line-strong', dash: isCommitted ? [] : DASH }, 0.5);
 }
 
 function drawSlot(pen: Pen, step: Step, slot: Slot, column: Column, area: Area, isDestroyed: boolean): void {

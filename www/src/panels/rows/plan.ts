@@ -8,7 +8,7 @@ import { fittedNames } from '../../ui/graphics/names.js';
 import type { Palette } from '../../ui/graphics/palette.js';
 import { aliasOf } from '../../ui/logs/read.js';
 import { type BelowPlan, planBelow } from './below.js';
-import { type CellStyle, type EntryText, linesOf, pairOf, wholePx } from './entry-text.js';
+import { type CellStyle, type EntryText, linesOf, oneLinePx, pairOf, wholePx } from './entry-text.js';
 import { leadsOrCampaigns, type RowsScene, type ServerFacts } from './facts.js';
 import { groupsOf, most, range, sum, unique } from './lists.js';
 import { flowNotes, type Note, notesOf, type Subjects, widthOfNotes } from './notes.js';
@@ -170,9 +170,13 @@ function castOf({ run, story, t, moves }: RowsScene, samples: Sample[], size: Ro
   };
 }
 
+/** A server that lacks a key only because it is behind does not disagree. */
+const disagree = (a: ServerFacts, b: ServerFacts, key: string): boolean =>
+  a.state.has(key) && a.state.get(key) !== b.state.get(key) && (b.state.has(key) || b.lastApplied >= a.lastApplied);
+
 const disputedKeys = ({ keys, servers }: Sample): string[] =>
-  unique([...keys, ...servers.flatMap(({ state }) => [...state.keys()])]).filter(
-    (key) => unique(servers.flatMap(({ state }) => state.get(key) ?? [])).length > 1,
+  unique([...keys, ...servers.flatMap(({ state }) => [...state.keys()])]).filter((key) =>
+    servers.some((a) => servers.some((b) => disagree(a, b, key))),
   );
 
 export const rolePx = (server: ServerFacts, measure: Measure): number =>
@@ -209,7 +213,7 @@ function bestFit(cast: Cast, samples: Sample[], mayTier: boolean): Fit {
     // A state that is not highlighted gives way to other notes, before every row grows by a line.
     const leastPx = (notes: Note[]) =>
       widthOfNotes(
-        notes.map((note, i) => (i > 0 && note.isOptional ? { ...note, text: '…' } : note)),
+        notes.map((note) => (note.isOptional && !notes[0]?.isState ? { ...note, text: '…' } : note)),
         measure,
       );
     const crowded = rows.filter(({ server, notes }) => leastPx(notes) > roomPx - tierPx(server, cast));
@@ -260,7 +264,7 @@ function spread(fit: Fit) {
   };
   for (const rivals of groupsOf(fit.entries, ({ index }) => index).filter(({ length }) => length > 1)) {
     const px = columns.get(rivals[0].index) ?? 0;
-    const oneLine = rivals.map((one) => wholePx(one, { ...fit, font: SMALL, pad: 3 }, [linesOf(one, fit).join(' ')]));
+    const oneLine = rivals.map((one) => oneLinePx(one, fit));
     columns.set(rivals[0].index, px + take(most(oneLine) - px));
   }
   const wider = isTiered ? 0 : take(Math.min(spare / 2, isNarrow ? 16 : 28));
@@ -279,7 +283,7 @@ function heightsOf(fit: ReturnType<typeof spread>, belowPx: number) {
   const isTall = fit.isOpenEnded || hasRivals || entries.some((entry) => linesOf(entry, fit).length > 1);
   const textPx = isTiered ? LINE * (1 + noteLines) + 2 : 0;
   const least = isTiered ? (isTall ? 26 : 20) + textPx + 3 : 34;
-  const usual = isTiered ? least + 8 : ids.length < 4 || !fit.hasLog ? 46 : ids.length < 5 ? 42 : 38;
+  const usual = isTiered ? least + (isTall ? 6 : 8) : ids.length < 4 || !fit.hasLog ? 46 : ids.length < 5 ? 42 : 38;
   const hasTitleLine = fit.form === 'value' && measure(wordsOf(t).logOf(keys.join()), SMALL) > fit.logX - 8;
   const header = hasTitleLine ? 33 : fit.hasLog || fit.hasVoters ? 19 : 4;
   // A film cannot grow with its legend, as a picture does.
