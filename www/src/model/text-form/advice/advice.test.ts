@@ -18,10 +18,13 @@ async function serversAfter(text: string) {
 }
 
 test.each([
-  ['servers 4; elect S1; isolate S1; add S5 nowait', /line 4: .*majority \(before any partition.*add S5 as learner/],
+  [
+    'servers 4; elect S1; isolate S1; add S5 nowait',
+    /line 4: .*majority to commit that \(before any partition.*add S5 as learner/,
+  ],
   ['servers A B C; elect A; isolate A; add D', 'add D as learner'],
-  ['servers 3; elect S1; isolate S1; remove S2; add S4 as learner', 'first commit any earlier change'],
-  ['servers 1; elect S1; remove S1', 'a voter must remain'],
+  ['servers 3; elect S1; isolate S1; remove S2; add S4 as learner', 'first commit the previous membership change'],
+  ['servers 1; elect S1; remove S1', 'would leave no voter'],
   ['servers Five', 'not a whole number'],
   ['servers 三个', 'not a whole number'],
   ['servers -1', 'not a whole number'],
