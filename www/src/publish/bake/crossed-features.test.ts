@@ -67,7 +67,9 @@ async function outcomeOf(script: string): Promise<object> {
   return { moments, hash: cluster.traceHash(), highlights, warnings: parse(script).warnings };
 }
 
-const recordWithAllViews = (text: string): Promise<RecordedFigure> => record(`${text}\nshow ${DRAWN_VIEWS.join(' ')}`);
+/** `rows` cannot stand beside `ring`, and is drawn from the same recording. */
+const recordWithAllViews = (text: string): Promise<RecordedFigure> =>
+  record(`${text}\nshow ${DRAWN_VIEWS.filter((view) => view !== 'rows').join(' ')}`);
 
 const showing = (figure: RecordedFigure, show: string): RecordedFigure => ({
   ...figure,
