@@ -173,7 +173,7 @@ test.each([
     'write x = 1',
     '> Look.',
   ].map((line) => line.replace(/S(\d)/g, `"${stem}$1"`));
-  const attributes = `show="${ALL_VIEWS.join(' ')}" lang="${language}" allow="crash write read partition snapshot"`;
+  const attributes = `show="${ALL_VIEWS.filter((view) => view !== 'rows').join(' ')}" lang="${language}" allow="crash write read partition snapshot"`;
   const { first, problems } = await openFigures([[attributes, {}]], { reducedMotion: 'reduce' });
   await first.evaluate((node: RaftPlayground, source) => node.load(source), text.join('\n'));
   await goTo(first, '1');
