@@ -122,26 +122,6 @@ fn contradiction(history: &History, sources: &[u32], label: Label<'_>) -> Option
         if at_first == Some(None) {
             return None;
         }
-        let at_first = at_first.flatten();
-        let Some(first) = others(producers.len()).next() else {
-            return Some(match at_first {
-                None => (
-                    vec![asked.id],
-                    format!(
-                        "{} saw a value that no operation wrote and that is not the initial value ({initial})",
-                        label(asked)
-                    ),
-                ),
-                Some((over, _)) => (
-                    vec![asked.id, over.id],
-                    format!(
-                        "stale value: {} saw the initial value, but {} had replaced it and completed earlier",
-                        label(asked),
-                        label(over)
-                    ),
-                ),
-            });
-        };
         // The latest write is the least likely to be overwritten, so this loop ends early unless there is a
         // contradiction.
         let mut last = None;
@@ -150,8 +130,19 @@ fn contradiction(history: &History, sources: &[u32], label: Label<'_>) -> Option
             let (over, _) = over.filter(|(_, end)| *end < asked.call)?;
             last = last.or(Some((producer, over)));
         }
-        Some(match last {
-            None => {
+        let stale = |what: &str, over| {
+            format!(
+                "stale value: {} saw {what}, but {} had replaced it and completed earlier",
+                label(asked),
+                label(over)
+            )
+        };
+        Some(match (last, at_first.flatten(), others(producers.len()).next()) {
+            (Some((producer, over)), ..) => {
+                (vec![asked.id, producer.id, over.id], stale(&format!("the value from {}", label(producer)), over))
+            }
+            (None, Some((over, _)), _) => (vec![asked.id, over.id], stale("the initial value", over)),
+            (None, None, Some(first)) => {
                 let words = format!(
                     "{} completed before the first operation that writes its value was invoked: {}",
                     label(asked),
@@ -159,14 +150,12 @@ fn contradiction(history: &History, sources: &[u32], label: Label<'_>) -> Option
                 );
                 (vec![asked.id, first.id], words)
             }
-            Some((producer, over)) => {
+            (None, None, None) => {
                 let words = format!(
-                    "stale value: {} saw the value from {}, but {} had replaced it and completed earlier",
-                    label(asked),
-                    label(producer),
-                    label(over)
+                    "{} saw a value that no operation wrote and that is not the initial value ({initial})",
+                    label(asked)
                 );
-                (vec![asked.id, producer.id, over.id], words)
+                (vec![asked.id], words)
             }
         })
     })

@@ -232,3 +232,43 @@ fn what_is_sequential_holds_in_every_session() {
     }
     assert!(violated.iter().all(|violated| *violated > 3), "{violated:?}");
 }
+
+/// Goal: each explanation of an impossible value is true of its history, and the operations that it names cannot be ordered
+/// even on their own.
+#[test]
+fn explanations_of_impossible_values_are_true() {
+    const CLAIMS: [&str; 4] =
+        ["no operation wrote", "completed before the first", "saw the initial value", "saw the value from"];
+    let mut counts = [0; CLAIMS.len()];
+    for mut history in (0..5_000).flat_map(|seed| [random_history(seed), random_cas_register(seed, 10, 2, 200)]) {
+        let Verdict::Violated(conflict) = history.linearizable(DEFAULT_BUDGET) else { continue };
+        let Some(claim) = CLAIMS.iter().position(|claim| conflict.words.contains(claim)) else { continue };
+        counts[claim] += 1;
+        let find = |id: &u64| history.operations.iter().find(|operation| operation.id == *id).unwrap();
+        let named: Vec<_> = conflict.operations.iter().map(find).collect();
+        let reader = named[0];
+        let (Act::Read(seen) | Act::Cas { expected: seen, .. }) = &reader.act else { panic!("{conflict:?}") };
+        let is_seen =
+            |value: &Value| value == seen || (history.model == Model::KvAppend && value.text() == seen.text());
+        let is_source = |other: &&Operation| match &other.act {
+            _ if other.id == reader.id || other.key != reader.key || other.status == Status::Fail => false,
+            Act::Write(new) | Act::Cas { new, swapped: true, .. } => is_seen(new),
+            act => *act == Act::Delete && is_seen(&Value::Null),
+        };
+        let first_call = history.operations.iter().filter(is_source).map(|source| source.call).min();
+        let is_unwritten = first_call.is_none() || first_call > reader.returned;
+        let is_initial = is_seen(&history.initial);
+        let replaces = |write: &Operation| write.act.is_mutation() && !is_source(&write) && real_time(write, reader);
+        let is_true = match (claim, &named[1..]) {
+            (0, []) => !is_initial && first_call.is_none(),
+            (1, [first]) => !is_initial && is_unwritten && is_source(first) && first_call == Some(first.call),
+            (2, [write]) => is_initial && is_unwritten && replaces(write),
+            (3, [source, write]) => is_source(source) && real_time(source, write) && replaces(write),
+            _ => false,
+        };
+        assert!(is_true, "{}\n{}", conflict.words, history.to_jsonl());
+        history.operations.retain(|operation| conflict.operations.contains(&operation.id));
+        assert!(!is_explained(&history, real_time), "{}\n{}", conflict.words, history.to_jsonl());
+    }
+    assert!(counts.iter().all(|count| *count > 20), "{counts:?}");
+}
