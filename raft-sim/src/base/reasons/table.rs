@@ -231,7 +231,7 @@ reasons! {
         InvalidHistory odd_map() "a map needs a value for each key";
         InvalidHistory value_too_large() "too large to store";
         InvalidHistory unknown_history_format()
-            "no operations found; the formats are history-jsonl and Jepsen's history.edn, history.txt, JSON and log";
+            "no operations found; the formats are history-jsonl and Jepsen's history.edn, history.txt, JSON and log; remove any other text before the history";
         InvalidHistory no_operations() "the file has no client operations, so there is nothing to check";
         InvalidHistory unsorted_events(index, last) "{index} comes after {last}: sort the events by :index";
         InvalidHistory bad_event_type() ":invoke, :ok, :fail or :info is needed here";

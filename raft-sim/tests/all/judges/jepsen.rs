@@ -62,6 +62,32 @@ fn every_format_is_detected_and_gives_the_same_history() {
 }
 
 #[test]
+fn fences_and_comments_around_a_history_are_read_as_blank_lines() {
+    let wrappings =
+        [("// run 3\n", ""), ("```json\n", "```"), ("# Run 3\n\n~~~\n  // é\n", "~~~\n\n"), ("", "// end\n")];
+    for history in [EDN, JSON, TABLE, LOG, include_str!("../../histories/stale-read.jsonl")] {
+        for (before, after) in wrappings {
+            let expected = parse(&("\n".repeat(before.lines().count()) + history)).unwrap();
+            for newline in ["\n", "\r\n", "\r"] {
+                let text = [before, history, after].concat().replace('\n', newline);
+                assert_eq!(parse(&text).as_ref(), Ok(&expected), "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_stale_read_of_the_initial_value_does_not_blame_a_later_write() {
+    let text = [":f :write :value 1", ":f :read :value 0", ":f :write :value 0"].map(echoed).concat();
+    let file = HistoryFile::parse(&text, &ReadOptions::new(Some(Value::Integer(0)), None)).unwrap();
+    assert_eq!(
+        verdict(&file).conflict().unwrap().words,
+        "stale value: line 3 (client 0 reads 0 from r) saw the initial value, but line 1 (client 0 writes 1 to r) had \
+         replaced it and completed earlier"
+    );
+}
+
+#[test]
 fn a_key_field_neither_raises_nor_hides_a_violation() {
     let holds = |key: &str, value: u8| {
         let read = operation(&format!(":f :get :key {key} :value nil"), &format!(":f :get :value {value}"));
@@ -150,6 +176,13 @@ fn what_could_change_the_verdict_is_refused_by_name() {
         (LOG.repeat(2), "line 16", "second test"),
         (JSON.replace("\"read\"", "\"add\""), "line 9: f", "set or counter workload"),
         (JSON.replace("null", "nil"), "line 9", "not JSON"),
+        (TABLE.replace('\t', ","), "line 1", "separated by"),
+        (TABLE.replace('\t', "; "), "line 1", "separated by"),
+        ("process,type,f,value\n\"0\",\":invoke\",\":write\",\"1\"".into(), "line 2", "separated by"),
+        (format!("```json\n{}```", JSON.replace("null", "nil")), "line 10", "not JSON"),
+        (format!("```\n{JSON}```\n").repeat(2), "line 13", "not JSON"),
+        (format!("The history:\n```\n{JSON}```"), "line 1", "text before the history"),
+        ("```\n```".into(), "line 1", "the formats are"),
         ("some notes".into(), "line 1", "the formats are"),
     ];
     for (text, path, words) in table {

@@ -200,7 +200,8 @@ export const REASONS: Templates = {
   truncatedForm: '文件在表达式中途结束',
   oddMap: 'map 的每个键都须有值',
   valueTooLarge: '内容过大，无法保存',
-  unknownHistoryFormat: '没有找到操作；支持 history-jsonl，以及 Jepsen 的 history.edn、history.txt、JSON 和日志',
+  unknownHistoryFormat:
+    '没有找到操作；支持 history-jsonl，以及 Jepsen 的 history.edn、history.txt、JSON 和日志；如果开头有其他文字，请先删除',
   noOperations: '文件中没有客户端操作，无需检查',
   unsortedEvents: '{index} 排在 {last} 之后，请按 :index 给事件排序',
   badEventType: '这里须为 :invoke、:ok、:fail 或 :info',

@@ -132,6 +132,14 @@ impl HistoryFile {
         if !text.contains('\n') && text.contains('\r') {
             return Self::read(&text.replace('\r', "\n"), format, options);
         }
+        Self::read_bare(text, format, options).or_else(|error| match without_wrapping(text) {
+            Some(bare) => Self::read_bare(&bare, format, options),
+            None => Err(error),
+        })
+    }
+
+    /// Reads a text that holds only the history.
+    fn read_bare(text: &str, format: Option<FileFormat>, options: &ReadOptions) -> Result<Self, SimError> {
         let format = format.map_or_else(|| FileFormat::detect(text), Ok);
         if !matches!(format, Ok(FileFormat::Jsonl | FileFormat::Edn | FileFormat::JepsenJson))
             && text.contains('\u{1b}')
@@ -246,7 +254,10 @@ impl FileFormat {
             None if start.starts_with(['[', '(']) || (start.starts_with('#') && !start.starts_with("# ")) => {
                 Ok(Self::Edn)
             }
-            None => Err(reasons::unknown_history_format().at("line 1")),
+            None => Err(match text.lines().position(text::is_delimited_event) {
+                Some(line) => in_line(line, reasons::bad_separator()),
+                None => reasons::unknown_history_format().at("line 1"),
+            }),
         }
     }
 }
@@ -302,6 +313,19 @@ impl FromStr for Value {
             _ => Err(reasons::unquoted_value()),
         }
     }
+}
+
+/// Removes the comment lines and Markdown fences before and after a history, and keeps its line numbers. `None` if there
+/// are none, or if nothing else is left.
+fn without_wrapping(text: &str) -> Option<String> {
+    let is_wrapping = |line: &&str| {
+        let line = line.trim_start();
+        line.is_empty() || ["//", "# ", "```", "~~~"].iter().any(|marker| line.starts_with(marker))
+    };
+    let (before, rest) = text.split_at(text.split_inclusive('\n').take_while(is_wrapping).map(str::len).sum());
+    let after: usize = rest.split_inclusive('\n').rev().take_while(is_wrapping).map(str::len).sum();
+    let history = &rest[..rest.len() - after];
+    (!history.is_empty() && history.trim() != text.trim()).then(|| before.matches('\n').chain([history]).collect())
 }
 
 /// The header that [`History::to_edn`] writes among the leading comments.

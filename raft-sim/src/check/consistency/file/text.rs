@@ -16,6 +16,11 @@ pub(super) fn is_log(text: &str) -> Option<bool> {
     text.lines().find_map(Columns::of).map(|columns| columns.has_prefix)
 }
 
+/// Whether a line is an event as a CSV file or a Markdown table holds it.
+pub(super) fn is_delimited_event(line: &str) -> bool {
+    line.split([',', ';', '|']).skip(1).any(|cell| TYPES.contains(&cell.trim().trim_matches('"')))
+}
+
 /// The text without the color codes of a terminal (`ESC [ … m`), and without any other escape character.
 pub(super) fn without_colors(text: &str) -> String {
     let mut parts = text.split('\u{1b}');
