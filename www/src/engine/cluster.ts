@@ -29,7 +29,7 @@ import { type EngineSource, Instance } from './loading/instance.js';
 import { arriving } from './loading/module.js';
 import { type ActOutcome, outcomeOf } from './outcome.js';
 import { type BranchRef, branchId, type EventRef, eventId, type ServerRef, serverId } from './references.js';
-import type { Ability, RunState } from './run.js';
+import type { Ability, Run as ReadableRun, RunState } from './run.js';
 import { seekAhead } from './seek-ahead.js';
 import * as shapes from './shapes.js';
 import { tellEvents, tellMarker, tellMessage, tellServer, tellViolation } from './telling.js';
@@ -243,14 +243,15 @@ export class Cluster extends Acting {
   }
 
   /**
-   * Reads a recorded step without moving the run. The object is reused: the next call moves it.
+   * Reads a recorded step without moving the run. The object is reused: the next call moves it. Its own `at`
+   * does not move it, so it can stand in for the run in code that only reads.
    * @internal
    */
-  at(step: number, branch = this.frame().header.branch): ClusterState {
+  at(step: number, branch = this.frame().header.branch): ClusterState & ReadableRun {
     const to = is.count()(step, 'step');
     const id = is.count()(branch, 'branch');
     this.#reader ??= new Cluster(this.#instance.secondCursor());
-    this.#reader.#instance.change('at', [to, id], (s) => s.switchBranch(id, to));
+    this.#reader.#instance.moveTo(to, id);
     return this.#reader;
   }
 

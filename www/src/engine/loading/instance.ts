@@ -42,6 +42,8 @@ interface Engine {
   isBusy: boolean;
   /** Whether the simulation's second cursor is the one in use. */
   isSwapped: boolean;
+  /** The reader that has moved the second cursor last. */
+  lastReader?: Instance;
   readonly calls: CallRecorder;
   readonly layout: FrameLayout;
   readonly scenario: Scenario;
@@ -55,6 +57,8 @@ export class Instance {
   readonly #frame: Frame;
   /** Whether the frame was read before the last change. */
   #stale = true;
+  /** Where a reader is. All readers share the second cursor, so each returns here if another has moved it. */
+  #place: [step: number, branch: number] | undefined;
   readonly #listeners = new Set<() => void>();
   readonly scenario: Scenario;
   readonly vocabularies: Vocabularies;
@@ -112,6 +116,13 @@ export class Instance {
     return new Instance(this.#engine, true);
   }
 
+  /** Moves a reader, which is an instance from `secondCursor`. */
+  moveTo(step: number, branch: number): void {
+    this.#engine.lastReader = this;
+    this.change('at', [step, branch], (simulation) => simulation.switchBranch(branch, step));
+    this.#place = [step, branch];
+  }
+
   /** The data that is drawn in every frame. */
   read(simulation: Simulation): Frame {
     if (this.#stale) this.#frame.decode(simulation.frame());
@@ -141,6 +152,7 @@ export class Instance {
 
   look<T>(call: (simulation: Simulation) => T): T {
     const simulation = this.#usable();
+    if (this.#place && this.#engine.lastReader !== this) this.moveTo(...this.#place);
     this.#engine.isBusy = true;
     try {
       if (this.#engine.isSwapped !== this.#isSecond) simulation.swapCursors();
