@@ -34,6 +34,8 @@ test('while it plays, the messages, the clock, the timeline and the counter are 
     await expect.poll(async () => (await position(element)).step).toBeGreaterThan(step);
     await expect.poll(changing).toEqual(expect.arrayContaining(kept));
     await expect.poll(changing).toHaveLength(2);
+    await expect.poll(() => element.locator('.seek').inputValue()).toBe('500');
+    await expect.poll(() => element.locator('.seek').getAttribute('max')).toBe('500');
   }
   await element.locator('[data-server="1"]').focus();
   await expect.poll(changing).toContainEqual(expect.stringMatching(MESSAGE));
