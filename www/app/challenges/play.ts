@@ -36,6 +36,7 @@ export class PlayView implements View {
     this.#element.setAttribute('challenge', challenge);
     this.#element.setAttribute('moves', moves);
     this.#element.setAttribute('loading', 'eager');
+    this.#element.toggleAttribute('data-site', true);
     this.#element.addEventListener('challengechange', (event) =>
       this.#onChange((event as CustomEvent<ChallengeChange>).detail),
     );

@@ -140,3 +140,11 @@ test('with any number of moves, a phone shows the cluster and the bar together',
   for (const id of [1, 2, 3])
     await expect.poll(async () => (await middleOf(server(page, id))).y).toBeLessThan(bar?.y ?? 0);
 });
+
+test('on a phone, the outcome of a move appears above the ring, and a single goal has no bar', async () => {
+  const page = await open('elect-s3', PHONE);
+  await moveButton(page, 'Time out S3').click();
+  await barButton(page, 'Let it play').click();
+  await page.locator('.last-outcome', { hasText: 'S2 refuses' }).waitFor();
+  await expect.poll(() => page.locator('.goal-track progress').count()).toBe(0);
+});

@@ -21,8 +21,12 @@ export function goalTrack(board: Board): TemplateResult {
     'limit' in part
       ? html`<span class="limit" data-state=${parts[i] ?? 'open'}>${text(part)} <b>${countedMoves(part, moves)}/${part.limit}</b></span>`
       : nothing;
+  const goals = challenge.goal.filter((part) => !('limit' in part));
+  // A single goal has progress to show only while it is being held.
+  const hasBar = goals.length > 1 || goals.some((part) => 'hold' in part);
+  const isEmpty = goals.length === 1 && parts.includes('current') && !heldMs;
   return html`<div class="goal-track">
-    <div class="segments" aria-hidden="true">${challenge.goal.map(segment)}</div>
+    ${hasBar ? html`<div class="segments" aria-hidden="true" ?inert=${isEmpty}>${challenge.goal.map(segment)}</div>` : nothing}
     <div class="stacked">
       <p class="current-goal">${headline(board)}</p>
       ${challenge.goal.map((part) => ('limit' in part ? nothing : html`<p inert>${partLine(board, part)}</p>`))}
