@@ -63,7 +63,7 @@ export function frame(props: Props): TemplateResult {
           <div class="cluster-views">${slot('stage')} ${slot('sentence')}</div>
           ${isBaseline ? drawing : nothing}
           <div class="logs" ?hidden=${!visible.has(below)}><div class=${isBaseline ? 'history' : 'log-view'} data-slot=${below}></div></div>
-          <div class="side">
+          <div class="side" @pointerdown=${holdLogs}>
             ${slot('recording')} ${slot('violations')} ${slot('status', 'summary')}
             <div class="tab-strip">${tabList(props)}</div>
             <div class="panels" data-focus=${state.focus?.kind ?? nothing}>${allTabs(props).map(tabPanel)} ${isBaseline ? nothing : drawing}</div>
@@ -93,6 +93,18 @@ export function frame(props: Props): TemplateResult {
       <div class="visually-hidden" aria-live="polite" data-slot="live"></div>
     </div>
   `;
+}
+
+/**
+ * A list with `data-seeks` leads to steps at which the logs may have more or fewer rows. The logs then keep their height until
+ * the pointer leaves the tabs, so that the list stays under it.
+ */
+function holdLogs({ target, currentTarget }: Event): void {
+  if (!(target as Element).closest('[data-seeks]')) return;
+  const side = currentTarget as HTMLElement;
+  const logs = side.previousElementSibling as HTMLElement;
+  logs.style.blockSize = getComputedStyle(logs).blockSize;
+  side.addEventListener('pointerleave', () => logs.style.removeProperty('block-size'), { once: true });
 }
 
 function markPicker({ target }: Event): void {
