@@ -3,7 +3,7 @@
 // A rust-toolchain.toml could not fall back like that.
 
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { ask, run } from './run.mjs';
 import { Missing, print, step } from './step.mjs';
 
@@ -37,7 +37,7 @@ export function isFromRustup() {
  */
 export async function preferRust(tested) {
   const own = activeRust();
-  if (own ? own.startsWith(`${tested}.`) : !rustupHome()) return;
+  if (own ? isVersion(own, tested) : !rustupHome()) return;
   let outcome = `using the tested ${tested}`;
   try {
     if (own && !isFromRustup()) throw new Missing('Your Rust does not come from rustup.');
@@ -48,7 +48,7 @@ export async function preferRust(tested) {
         `You have selected ${selected}: run \`rustup toolchain uninstall ${selected}\` if it is there, and install it.`,
       );
     // This is outside a step, whose status line would overwrite rustup's progress.
-    process.env.RUSTUP_TOOLCHAIN = findComplete(tested) ?? (await withRustupLock(() => install(tested)));
+    switchTo(findComplete(tested) ?? (await withRustupLock(() => install(tested))), tested);
   } catch (error) {
     const reason = error instanceof Error ? error.message : error;
     if (!own) throw new Missing(`No working Rust was found. ${reason}`);
@@ -59,6 +59,28 @@ export async function preferRust(tested) {
       `Rust ${tested} is installed, but rustup's \`cargo\` and \`rustc\` are not on the path: add their folder to PATH.`,
     );
   await step('Rust', (note) => note(outcome));
+}
+
+/** @type {(full: string | undefined, version: string) => boolean} */
+const isVersion = (full, version) => full?.startsWith(`${version}.`) ?? false;
+
+/**
+ * Makes an installed toolchain the active one, or changes nothing and throws `Missing`.
+ *
+ * @param {string} name
+ * @param {string} version
+ */
+function switchTo(name, version) {
+  process.env.RUSTUP_TOOLCHAIN = name;
+  const active = activeRust();
+  if (!active || isVersion(active, version)) return;
+  // Only rustup's proxies read that variable, and the path may have another toolchain's own folder instead.
+  const { PATH } = process.env;
+  process.env.PATH = dirname(probe('rustup', 'which', 'rustc', '--toolchain', name)) + delimiter + PATH;
+  if (isVersion(activeRust(), version)) return;
+  process.env.PATH = PATH;
+  delete process.env.RUSTUP_TOOLCHAIN;
+  throw new Missing(`rustup could not switch to ${name}.`);
 }
 
 /** The toolchain that a variable or an override names. A default is not a choice for this project. */

@@ -1,7 +1,7 @@
 // The set-up on other machines. Each test runs it in a process whose path has only stand-ins for the programs.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -164,6 +164,7 @@ describe('the choice of Rust', () => {
     isOnline = true,
     rustc = 'rustc',
     during = ':',
+    testedRustc = 'other',
   } = {}) {
     if (stable) writeFileSync(join(folder, 'stable.toolchain'), `${stable}\n`);
     if (tested) writeFileSync(join(folder, `${name}.toolchain`), `${tested}\n`);
@@ -190,7 +191,7 @@ describe('the choice of Rust', () => {
         case "$1 $2" in
           'show home') echo "$PATH" ;;
           'show active-toolchain') echo 'stable (${why})' ;;
-          which*) has $2 && if [ $3 ]; then echo other; else echo ${rustc}; fi ;;
+          which*) has $2 && if [ $3 ]; then echo '${testedRustc}'; else echo ${rustc}; fi ;;
           'toolchain list') for file in *.toolchain; do echo \${file%.toolchain}-host; done ;;
           'target list') has manifest && echo host && if has wasm; then echo ${WASM}; fi ;;
           'toolchain install') download; echo cargo > $3.toolchain; ${during}; echo ${COMPLETE} > $3.toolchain ;;
@@ -214,6 +215,21 @@ describe('the choice of Rust', () => {
     const { stdout, calls } = runOn({ programs: withRustup({ own: '1.70.0', tested: COMPLETE, name }) }, CHOOSE);
     expect(stdout).toContain(`toolchain: ${name}\n`);
     expect(changes(calls)).toEqual([]);
+  });
+
+  test.for([
+    [`${RUST_VERSION}.0`, `using the tested ${RUST_VERSION}`, RUST_VERSION],
+    ['1.999.0', 'could not switch', undefined],
+  ])("with a toolchain's own folder on the path, the Rust that runs is named: %s", ([version, note, toolchain]) => {
+    const bin = join(folder, 'bin');
+    mkdirSync(bin);
+    for (const name of ['cargo', 'rustc'])
+      writeFileSync(join(bin, name), `#!/bin/sh\necho ${name} ${version}\n`, { mode: 0o755 });
+    const programs = { ...withRustup({ tested: COMPLETE, testedRustc: join(bin, 'rustc') }), ...RUST };
+    const cargo = "console.log((await import('./build/run.mjs')).ask('cargo', ['--version']))";
+    const { stdout } = runOn({ programs }, `${CHOOSE}; ${cargo}`);
+    expect(stdout).toContain(note);
+    expect(stdout).toContain(`toolchain: ${toolchain}\ncargo ${version}\n`);
   });
 
   test('a tested Rust without the target is given it', () => {
