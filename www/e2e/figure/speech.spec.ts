@@ -81,6 +81,16 @@ test('figures that load or play say nothing, and a link makes only its own figur
   await expect.poll(said).toEqual([step(2)]);
 });
 
+test.for(['en', 'zh'])('goTo() says the caption if a press calls it, and not if a timer does (%s)', async (lang) => {
+  const figures = markup('id="timed" rest="3"') + markup(`id="pressed" lang="${lang}" rest="3"`);
+  const { page, press, said } = await open(`${figures}
+    <button onclick="setTimeout(() => timed.goTo(1))">Later</button><button onclick="pressed.goTo(2)">Now</button>`);
+  await press('Later');
+  await page.locator('#timed .caption:visible', { hasText: 'S1 leads.' }).waitFor();
+  await press('Now');
+  await expect.poll(said).toEqual([lang === 'en' ? step(2) : expect.stringMatching(/^第 2.*S2 has x = 1/)]);
+});
+
 test('a figure without captions reports its events once it has been used', async () => {
   const { page, said } = await open(markup('rest="0ms"', 'servers 3\nelect S1'));
   await page.getByRole('button', { name: /^S1, / }).press('End');

@@ -189,16 +189,21 @@ export class Controller {
     this.later(() => void this.#open());
   }
 
-  /** Resolves to whether the moment is shown. */
-  goTo(moment: string): Promise<boolean> {
+  /** Resolves to whether the moment is shown. If the user has asked for it, screen readers get its caption. */
+  goTo(moment: string, isByUser = isHandlingPress()): Promise<boolean> {
     let answer: (isShown: boolean | Promise<boolean>) => void = () => {};
     const shown = new Promise<boolean>((resolve) => {
       answer = resolve;
     });
     this.later(
       (playground) => {
-        if (!playground.store.loader.needsEngineFor(moment)) answer(playground.goTo(moment));
-        else void this.live().then((isLive) => answer(isLive && this.goTo(moment)));
+        if (playground.store.loader.needsEngineFor(moment))
+          return void this.live().then((isLive) => answer(isLive && this.goTo(moment, isByUser)));
+        const isShown = playground.goTo(moment);
+        // A lesson's page announces its own text.
+        if (isShown && isByUser && !playground.store.host.markup.figure()?.isLesson)
+          playground.store.set({ isUsed: true });
+        answer(isShown);
       },
       () => answer(false),
     );
@@ -392,4 +397,10 @@ export class Controller {
       [document.body, element].includes(event.target as HTMLElement);
     if (isUnclaimed && this.#visible && element.hasAttribute('page-keys')) this.playground?.press(event);
   };
+}
+
+/** Whether a listener of a user's press is running. `navigator.userActivation` would also cover timers, for seconds. */
+function isHandlingPress(): boolean {
+  const { event } = globalThis;
+  return event?.isTrusted === true && ['click', 'keydown'].includes(event.type);
 }

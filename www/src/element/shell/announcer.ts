@@ -16,7 +16,9 @@ export class Announcer {
     this.#pending.set(kind, text);
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;
-      this.#region.textContent = [...this.#pending.values()].join(' ');
+      const all = [...this.#pending.values()].join(' ');
+      // Browsers announce only changes, so a repeated text gets a no-break space.
+      this.#region.textContent = all === this.#region.textContent ? `${all}\u00a0` : all;
       this.#pending.clear();
     }, 1_000);
   }
