@@ -1,4 +1,4 @@
-import type { VoterSet } from './cluster/majority.js';
+import type { CountedVoters, VoterSet } from './cluster/majority.js';
 import type { ExtraTimeoutCause } from './events/extra-timeouts.js';
 import type { ReadBlock } from './index.js';
 import type { LinkFault } from './reach/reach.js';
@@ -32,11 +32,8 @@ export interface UnknownCommit {
 /** A reason why the cluster makes no progress, or what it is waiting for. */
 export type Finding =
   | { kind: 'nobodyUp'; missing: Missing[] }
-  /**
-   * No server reaches enough voters; `joint` if it is so in one half of a joint configuration only. `isTemporary` if one
-   * does while the flapping links are up.
-   */
-  | { kind: 'noQuorum'; have: number; need: number; missing: Missing[]; joint: boolean; isTemporary: boolean }
+  /** No server reaches enough voters. `isTemporary` if one does while the flapping links are up. */
+  | { kind: 'noQuorum'; have: number; need: number; missing: Missing[]; of: VoterSet; isTemporary: boolean }
   /** Too few voters can follow the leader, although enough of them reach each other. */
   | {
       kind: 'minorityLeader';
@@ -76,7 +73,7 @@ export type Finding =
   | { kind: 'olderTerm'; leader: number; index: number; term: number; current: number; hasOwnEntry: boolean }
   | UnknownCommit
   | { kind: 'transferring'; leader: number; target: number; match: number; last: number }
-  | { kind: 'readWaits'; server: number; reads: number; block: ReadBlock }
+  | { kind: 'readWaits'; server: number; reads: number; block: ReadBlock; of: CountedVoters }
   /** The leader has nothing left to commit, but requests are unanswered. */
   | { kind: 'clientsWait'; leader: number; clients: string[] }
   | { kind: 'idle'; leader: number; term: number }

@@ -7,6 +7,7 @@ import * as status from '../../panels/figure/status.js';
 import * as logs from '../../panels/logs/post/panel.js';
 import { mountRing } from '../../panels/stage/ring-panel.js';
 import type { PanelCommand } from '../../state/commands.js';
+import { jointCommitNote } from '../../ui/joint-commit.js';
 import type { Mount, PanelContext } from '../../ui/panel.js';
 import type { PANELS } from './lazy-panels.js';
 import type { Panels } from './look.js';
@@ -19,7 +20,7 @@ export function lazy<R extends Run>(load: () => Promise<{ mount: Mount<PanelStri
   };
 }
 
-/** Wraps the strings so that `happened` words a move's notes, and describes a partition without the servers that were spares then. */
+/** Wraps the strings so that `happened` words a move's notes and joint commits, and describes a partition without the servers that were spares then. */
 function hideSparesInEvents(t: PanelStrings, { store }: PanelContext<CoreStrings>): PanelStrings {
   const wasSpare = (event: object) => (server: number) => {
     const { run } = store;
@@ -31,6 +32,7 @@ function hideSparesInEvents(t: PanelStrings, { store }: PanelContext<CoreStrings
     ...t,
     happened: (event) =>
       t.moveNote(event) ??
+      (store.run && jointCommitNote(store.run, event, t)) ??
       t.happened(event.kind === 'acted' ? { ...event, data: withoutSpares(event.data, wasSpare(event)) } : event),
   };
 }

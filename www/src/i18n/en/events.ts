@@ -1,6 +1,7 @@
+import type { ReadBlock } from '../../engine/catalog/types.js';
 import type { Happening } from '../../engine/views.js';
-import { englishEvent } from '../../engine/wording/events.js';
-import type { VoterSet } from '../../model/cluster/majority.js';
+import { englishBlock, englishEvent } from '../../engine/wording/events.js';
+import type { CountedVoters } from '../../model/cluster/majority.js';
 
 const STEP_DOWN_CAUSES = {
   noReplies: 'no majority has replied for an election timeout',
@@ -15,4 +16,15 @@ export function happened(event: Happening): string {
 }
 
 /** Which half of a joint configuration a count is about. */
-export const amongVoters = (of: VoterSet): string => (of === 'all' ? '' : ` among the ${of} voters`);
+export const amongVoters = (of: CountedVoters): string =>
+  of === 'all'
+    ? ''
+    : of === 'fewer'
+      ? ' among the old or the new voters, whichever count is lower'
+      : ` among the ${of} voters`;
+
+/** Why a read is waiting at a server. */
+export const waitingRead = (server: number, block: ReadBlock, of: CountedVoters): string =>
+  block.type === 'noQuorum' && of !== 'all'
+    ? `S${server} delays a read: its leadership has ${block.have} of the ${block.need} confirmations needed${amongVoters(of)}`
+    : englishBlock.read(server, block);

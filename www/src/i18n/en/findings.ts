@@ -1,7 +1,6 @@
-import { englishBlock } from '../../engine/wording/events.js';
 import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../model/events/extra-timeouts.js';
 import type { Absence, Finding, Missing, UnknownCommit } from '../../model/findings.js';
-import { amongVoters } from './events.js';
+import { amongVoters, waitingRead } from './events.js';
 
 /** The end of a sentence that says that a server waits longer. */
 export function extraTimeoutInEnglish({ reasons }: ExtraTimeoutCause): string {
@@ -28,7 +27,7 @@ export function findingInEnglish(found: Finding): string {
     case 'nobodyUp':
       return `No server is up: ${missing(found.missing)}.`;
     case 'noQuorum':
-      return `No majority${found.joint ? ' in one half of the joint configuration' : ''}: have ${found.have}, need ${found.need}, missing ${missing(found.missing)}.${found.isTemporary ? ' There is a majority whenever the flapping links are up.' : ''}`;
+      return `No majority${amongVoters(found.of)}: have ${found.have}, need ${found.need}, missing ${missing(found.missing)}.${found.isTemporary ? ' There is a majority whenever the flapping links are up.' : ''}`;
     case 'minorityLeader':
       return `Leader S${found.leader} has no majority${amongVoters(found.of)}: have ${found.have}, need ${found.need}, missing ${missing(found.missing)}.${found.isIrreplaceable ? ' Nobody can replace it: it does not step down, and servers that still hear it refuse to vote.' : ''}`;
     case 'partitioned':
@@ -60,7 +59,7 @@ export function findingInEnglish(found: Finding): string {
     case 'transferring':
       return `S${found.leader} is transferring leadership to S${found.target} and accepts no commands. S${found.target} is known to have ${found.match} of ${found.last} entries.`;
     case 'readWaits':
-      return `${englishBlock.read(found.server, found.block)}.`;
+      return `${waitingRead(found.server, found.block, found.of)}.`;
     case 'clientsWait':
       return `Leader S${found.leader} has committed all its entries, but ${found.clients.length === 1 ? `client ${found.clients[0]} is` : `${found.clients.length} clients are`} still waiting for a reply.`;
     case 'idle':

@@ -12,7 +12,7 @@ import type {
 } from '../../engine/catalog/types.js';
 import type { CommitBlock, EventKind, Happening, StepDownCause } from '../../engine/views.js';
 import { givenSentence } from '../../engine/wording/events.js';
-import type { VoterSet } from '../../model/cluster/majority.js';
+import type { CountedVoters, VoterSet } from '../../model/cluster/majority.js';
 import { chineseAction, compareAndSet } from './actions.js';
 import { chineseFact } from './facts.js';
 import { INVARIANTS } from './invariants.js';
@@ -51,7 +51,7 @@ export const chineseBlock = {
     const missing = block.missing.map((id) => `S${id}`).join('、');
     return `${blocked(`S${server}`, block, isOld, of)}${missing === '' ? '' : `；${missing} 尚未确认`}`;
   },
-  read: (server: number, block: ReadBlock): string => waiting(`S${server}`, block),
+  read: (server: number, block: ReadBlock, of?: CountedVoters): string => waiting(`S${server}`, block, of),
   transfer: (server: number, block: TransferBlock): string =>
     block.type === 'logBehind'
       ? `S${server} 等 S${block.target} 追平日志后移交领导权（matchIndex 为 ${block.matchIndex}，日志到 ${block.lastIndex}）；还剩 ${block.ticks} ms`
@@ -188,7 +188,8 @@ function denies(reason: VoteDenial): string {
 }
 
 /** Which half of a joint configuration a count is about. */
-export const amongVoters = (of: VoterSet): string => ({ all: '', old: '在旧投票成员中', new: '在新投票成员中' })[of];
+export const amongVoters = (of: CountedVoters): string =>
+  ({ all: '', old: '在旧投票成员中', new: '在新投票成员中', fewer: '新旧配置分别计数，较少的一方' })[of];
 
 function blocked(who: string, reason: CommitReason, isOld = false, of: VoterSet = 'all'): string {
   return reason.type === 'noQuorum'
@@ -196,12 +197,12 @@ function blocked(who: string, reason: CommitReason, isOld = false, of: VoterSet 
     : `${who} 不能仅凭“已复制到多数派”就提交条目 ${reason.index}：它属于旧任期 ${reason.entryTerm}`;
 }
 
-function waiting(who: string, block: ReadBlock): string {
+function waiting(who: string, block: ReadBlock, of: CountedVoters = 'all'): string {
   switch (block.type) {
     case 'nothingCommitted':
       return `${who} 暂缓读请求：要先在任期 ${block.term} 提交一个条目`;
     case 'noQuorum':
-      return `${who} 暂缓读请求：已有 ${block.have} 个投票成员确认它仍是 Leader，需要 ${block.need} 个`;
+      return `${who} 暂缓读请求：${amongVoters(of)}已有 ${block.have} 个${of === 'all' ? '投票成员' : '节点'}确认它仍是 Leader，需要 ${block.need} 个`;
     case 'noAnswer':
       return `${who} 暂缓读请求：等待 Leader S${block.leader} 响应 ReadIndex`;
     case 'notApplied':

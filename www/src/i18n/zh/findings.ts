@@ -27,7 +27,7 @@ export function findingInChinese(found: Finding): string {
     case 'nobodyUp':
       return `没有节点在运行：${missing(found.missing)}。`;
     case 'noQuorum':
-      return `${found.joint ? '联合配置的其中一方' : ''}凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。${found.isTemporary ? '抖动的链路恢复连通时，就能凑齐多数派。' : ''}`;
+      return `${amongVoters(found.of)}凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。${found.isTemporary ? '抖动的链路恢复连通时，就能凑齐多数派。' : ''}`;
     case 'minorityLeader':
       return `Leader S${found.leader} ${amongVoters(found.of)}凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。${found.isIrreplaceable ? '其他节点也无法取代它：它不会退位，仍能收到它心跳的节点又拒绝投票。' : ''}`;
     case 'partitioned':
@@ -59,7 +59,7 @@ export function findingInChinese(found: Finding): string {
     case 'transferring':
       return `S${found.leader} 正把领导权移交给 S${found.target}，暂不接受命令。已确认 S${found.target} 复制到索引 ${found.match}，日志到 ${found.last}。`;
     case 'readWaits':
-      return `${chineseBlock.read(found.server, found.block)}。`;
+      return `${chineseBlock.read(found.server, found.block, found.of)}。`;
     case 'clientsWait':
       return `Leader S${found.leader} 的日志都已提交，但${found.clients.length === 1 ? `客户端 ${found.clients[0]} ` : `有 ${found.clients.length} 个客户端`}仍在等待响应。`;
     case 'idle':

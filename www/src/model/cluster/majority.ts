@@ -1,12 +1,16 @@
 // The arithmetic of majorities, as `Configuration` in raft-core does it. The page uses it only to describe a run.
 
 import type { RunState } from '../../engine/run.js';
+import type { ServerView } from '../../engine/views.js';
 import type { Configuration } from './configurations.js';
 
 export type Voters = Pick<Configuration, 'voters' | 'votersOutgoing'>;
 
 /** `old` and `new` are the halves of a joint configuration. */
 export type VoterSet = 'all' | 'old' | 'new';
+
+/** `fewer` is the half in which fewer voters agree, where it is not known which that is. */
+export type CountedVoters = VoterSet | 'fewer';
 
 /** How many of one set of voters agree, and how many a decision needs. */
 export interface VoterCount {
@@ -45,3 +49,16 @@ export const weakestCount = (configuration: Voters, agrees: Agrees, needsMajorit
 /** Whether the servers that agree can decide. A configuration without voters has no quorum. */
 export const isQuorum = (configuration: Voters, agrees: Agrees, needsMajority = true): boolean =>
   countVoters(configuration, agrees, needsMajority).every(({ have, need }) => have >= need);
+
+/** The voters that a leader's blocked commit counts. */
+export const commitVoters = ({ configuration, commitBlock }: ServerView, needsMajority: boolean): VoterSet =>
+  weakestCount(configuration, (id) => !commitBlock?.missing.includes(id), needsMajority).of;
+
+/** The voters that a waiting read counts. The engine does not say who has confirmed, so only the quorum's size tells. */
+export function readVoters({ configuration, readBlock }: ServerView, needsMajority: boolean): CountedVoters {
+  if (readBlock?.type !== 'noQuorum') return 'all';
+  const [one, other] = countVoters(configuration, () => true, needsMajority).filter(
+    ({ need }) => need === readBlock.need,
+  );
+  return other ? 'fewer' : (one?.of ?? 'all');
+}

@@ -7,6 +7,7 @@ import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import { explainStep } from '../../model/algorithm/explain.js';
 import { readMembership } from '../../model/cluster/membership.js';
 import { NO_FACTS } from '../../model/stage-facts.js';
+import { jointCommitNote } from '../../ui/joint-commit.js';
 import { serverNotes } from '../inspector/notes.js';
 import { voterFacts } from '../stage/voters/facts.js';
 import { voterGroups } from '../stage/voters/room.js';
@@ -93,3 +94,62 @@ test('a vote is counted in each half, and a pre-vote does not count for the elec
     'S5 同意投票；旧配置的 5 个投票成员中有 2 个（S4 S5）、新配置的 3 个投票成员中有 0 个已同意',
   ]);
 });
+
+/** S1 leads `servers` voters, and begins a change to `voters` right after `fault`. */
+async function changing(voters: number[], fault: (cluster: Cluster) => void, servers = 3) {
+  const cluster = await Cluster.create({ servers, spares: 2, seed: 4 });
+  onTestFinished(() => cluster.dispose());
+  const raft = attach(cluster);
+  raft.timeout(1);
+  cluster.advance(500);
+  cluster.setRule('catchUpBeforeVote', false);
+  fault(cluster);
+  raft.changeMembership({ voters });
+  return cluster;
+}
+
+test.for([
+  [[1, 2, 3, 4, 5], [2, 3], 'among the old voters', '在旧投票成员中'],
+  [[1, 2, 4, 5], [4, 5], 'among the new voters', '在新投票成员中'],
+  [[1, 4, 5], [4, 5], 'among the old or the new voters, whichever count is lower', '较少的一方'],
+] as const)(
+  'a waiting read says which voters it counts: to %j without %j',
+  async ([voters, down, english, chinese]) => {
+    const cluster = await changing([...voters], (made) => down.map((id) => made.crash(id)));
+    cluster.client('a').get('x', { server: 1 });
+    cluster.advance(80);
+    for (const [{ t }, words] of [
+      [en, english],
+      [zh, chinese],
+    ] as const) {
+      const note = serverNotes(cluster, cluster.inspect(1), t).at(-1);
+      expect(note).toMatch(new RegExp(`(delays a read|暂缓读请求).*${words}`));
+      expect(why(cluster).map(t.finding).join()).toContain(note);
+    }
+  },
+);
+
+test.for([
+  [[2, 3], 3, 'old', '旧'],
+  [[4, 5], 5, 'new', '新'],
+] as const)(
+  'Why and the event of a blocked commit name the half that lacks %j',
+  async ([ids, servers, english, chinese]) => {
+    const crashed = await changing([1, 4, 5], (made) => ids.map((id) => made.crash(id)));
+    crashed.advance(2_000);
+    expect(why(crashed).map(en.t.finding).join()).toContain(`No majority among the ${english} voters: have 1, need 2`);
+    expect(why(crashed).map(zh.t.finding).join()).toContain(`在${chinese}投票成员中凑不齐多数派：现有 1，需要 2`);
+
+    const stall = (made: Cluster) => {
+      made.crash(ids[0]);
+      made.act({ type: 'setDiskLatency', server: ids[1], ms: 10_000 });
+    };
+    const stalled = await changing([1, 4, 5], stall, servers);
+    stalled.advance(5_000);
+    const events = stalled.lastEvents({ kinds: ['commitBlocked'], server: 1 });
+    expect(events.flatMap((event) => [en, zh].map(({ t }) => jointCommitNote(stalled, event, t)))).toEqual([
+      expect.stringContaining(`1 of the 2 copies needed among the ${english} voters`),
+      expect.stringContaining(`在${chinese}投票成员中只确认了 1 份副本`),
+    ]);
+  },
+);

@@ -3,7 +3,7 @@
 import { can, type Run } from '../../engine/run.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import { isMember } from '../../model/cluster/configurations.js';
-import { hasMajorityRule, weakestCount } from '../../model/cluster/majority.js';
+import { commitVoters, hasMajorityRule, readVoters } from '../../model/cluster/majority.js';
 import { readMembership } from '../../model/cluster/membership.js';
 import { isOldLeader } from '../../model/cluster/newest.js';
 import type { FrameServer, MessageView, ServerView } from '../../model/index.js';
@@ -12,11 +12,15 @@ import { unknownCommit } from '../../model/logs/unknown-commit.js';
 /** What a server is waiting for. */
 export function serverNotes(run: Run, server: ServerView, t: PanelStrings): string[] {
   const unknown = unknownCommit(run, server.id);
-  if (unknown) return [t.finding(unknown), ...t.hindrances({ ...server, commitBlock: null, commitBlocked: null })];
   const frame = run.frame();
-  const hasEntry = (id: number) => !server.commitBlock?.missing.includes(id);
-  const { of } = weakestCount(server.configuration, hasEntry, hasMajorityRule(run));
-  return t.hindrances(server, isOldLeader(frame.servers[server.id - 1] as FrameServer, frame), of);
+  const needsMajority = hasMajorityRule(run);
+  const notes = t.hindrances(
+    unknown ? { ...server, commitBlock: null, commitBlocked: null } : server,
+    isOldLeader(frame.servers[server.id - 1] as FrameServer, frame),
+    commitVoters(server, needsMajority),
+    readVoters(server, needsMajority),
+  );
+  return unknown ? [t.finding(unknown), ...notes] : notes;
 }
 
 /** For a removed server that still counts itself as a member. */

@@ -49,7 +49,7 @@ test('no quorum: have 2, need 3, missing those that are down, and restarting the
   for (const server of [a, b, c]) cluster.crash(server);
   const found = find('noQuorum');
   const missing = [a, b, c].map((server) => ({ server, why: 'crashed' }));
-  expect(found).toEqual({ kind: 'noQuorum', have: 2, need: 3, missing, joint: false, isTemporary: false });
+  expect(found).toEqual({ kind: 'noQuorum', have: 2, need: 3, missing, of: 'all', isTemporary: false });
   expect(found && stops(found)).toBe(true);
   expect(found && remedies(found, cluster.frame())).toEqual([a, b, c].map((server) => ({ type: 'restart', server })));
   expect(found && since(found, cluster.markers(), cluster.frame().header.step)).toBe(cluster.frame().header.step);

@@ -3,8 +3,8 @@
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import { recentOperations } from '../../model/clients/requests.js';
-import { hasBit, isJoint, isVoter } from '../../model/cluster/configurations.js';
-import { hasMajorityRule, isQuorum, isRuleOn, weakestCount } from '../../model/cluster/majority.js';
+import { hasBit, isVoter } from '../../model/cluster/configurations.js';
+import { hasMajorityRule, isQuorum, isRuleOn, readVoters, weakestCount } from '../../model/cluster/majority.js';
 import { isOldLeader } from '../../model/cluster/newest.js';
 import { currentExtraTimeout } from '../../model/events/extra-timeouts.js';
 import type { Finding, Missing } from '../../model/findings.js';
@@ -181,10 +181,18 @@ function noQuorum(scene: Scene, up: readonly FrameServer[], leader: FrameServer 
   if (reach.leader || configuration.voters.length === 0) return undefined;
   const lackAt = (hub: FrameServer) => {
     const reached = reach.reachedBy(hub).map(({ id }) => id);
-    const { voters, have, need } = weakestCount(configuration, (id) => reached.includes(id), majority);
+    const { of, voters, have, need } = weakestCount(configuration, (id) => reached.includes(id), majority);
     const isReachedAtTimes = (id: number) => up.some((one) => one.id === id) && exchangesAtTimes(scene, hub.id, id);
     const isTemporary = isQuorum(configuration, isReachedAtTimes, majority);
-    return { hub, have, need, isTemporary, lack: need - have, lacking: voters.filter((id) => !reached.includes(id)) };
+    return {
+      hub,
+      of,
+      have,
+      need,
+      isTemporary,
+      lack: need - have,
+      lacking: voters.filter((id) => !reached.includes(id)),
+    };
   };
   const hubs = reach.voters.filter(isUp);
   const ranked = (hubs.length > 0 ? hubs : up)
@@ -192,9 +200,9 @@ function noQuorum(scene: Scene, up: readonly FrameServer[], leader: FrameServer 
     .sort((a, b) => a.lack - b.lack || Number(b.hub.id === leader?.id) - Number(a.hub.id === leader?.id));
   const best = ranked.find(({ isTemporary }) => isTemporary) ?? ranked[0];
   if (!best || best.lack <= 0) return undefined;
-  const { have, need, isTemporary } = best;
+  const { of, have, need, isTemporary } = best;
   const lacking = best.lacking.map((id) => missing(scene, id, best.hub));
-  return [{ kind: 'noQuorum', have, need, missing: lacking, joint: isJoint(configuration), isTemporary }];
+  return [{ kind: 'noQuorum', have, need, missing: lacking, of, isTemporary }];
 }
 
 function minorityLeader(scene: Scene, leader: FrameServer | undefined): Finding[] {
@@ -339,10 +347,13 @@ function transfer(frame: Frame, leader: FrameServer): Finding[] {
   return [{ kind: 'transferring', leader: leader.id, target, match, last: leader.lastIndex }];
 }
 
-function reads({ servers }: Scene): Finding[] {
-  return servers.flatMap(({ id, waitingReads, readBlock }): Finding[] =>
-    readBlock === null ? [] : [{ kind: 'readWaits', server: id, reads: waitingReads, block: readBlock }],
-  );
+function reads({ servers, majority }: Scene): Finding[] {
+  return servers.flatMap((server): Finding[] => {
+    const { id, waitingReads, readBlock: block } = server;
+    return block
+      ? [{ kind: 'readWaits', server: id, reads: waitingReads, block, of: readVoters(server, majority) }]
+      : [];
+  });
 }
 
 function idleOrWaiting({ run }: Scene, { id: leader, term }: FrameServer): Finding {

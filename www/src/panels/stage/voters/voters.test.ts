@@ -216,6 +216,28 @@ test.each([
   }
 });
 
+test.for([
+  ['reach', /reachable/, en],
+  ['reach', /可达/, zh],
+  ['votes', /\bvotes\b/, en],
+  ['votes', /得票/, zh],
+] as const)('at every width, a count of %s says %s', ([counts, word, t]) => {
+  const row = (of: VoterRow['of'], voters: number[]) => ({
+    owners: [1],
+    counts,
+    of,
+    voters,
+    counted: voters,
+    needed: 3,
+  });
+  const groups = [[row('old', [1, 2, 3, 4, 5]), row('new', [1, 2, 3, 6, 7])]];
+  const facts = { heading: { kind: 'joint' as const, server: 1 }, groups, needsMajority: true };
+  for (let room = 160; room <= 600; room += 5) {
+    const { marks } = drawVoterTable(facts, room, { t, palette: THEME, measure, servers: 7 });
+    expect(marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' '), `${room} px`).toMatch(word);
+  }
+});
+
 test('a leader reaches nobody over links that lose every message', async () => {
   using cluster = await Cluster.create({ servers: 3, spares: 3, seed: 1 });
   cluster.advance(1_000);
