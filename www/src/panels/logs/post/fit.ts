@@ -155,6 +155,11 @@ function narrowed(layout: LogsLayout, needs: StepNeeds, t: CoreStrings) {
   show(marked, 'term');
   show(named, 'short');
   show(meant, 'command', 'term');
+  // A caption that points at no entry most likely speaks of these.
+  if (meant.length === 0 && highlightedSnapshots(needs).length === 0 && end - needs.start < SHORT_LOG) {
+    const newest = Math.max(...[...widths.keys()].filter((index) => !isNoop(index)));
+    show([...overwritten, ...conflicting.slice(0, 1), newest, end], 'command', 'all');
+  }
   show(surroundingsOf(needs), 'term');
   if (last === 0) show([end], 'term');
   showSnapshots(highlightedSnapshots(needs), halfPx);

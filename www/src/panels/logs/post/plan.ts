@@ -180,11 +180,12 @@ export function layOutLogs(story: StoryLogs, size: LogsSize, measure: Measure, l
       const layout = attempt(roles, type);
       if (layout.isWhole) return layout;
     }
-  const totalPx = ({ columns }: LogsLayout) => [...columns.values()].reduce((sum, px) => sum + px, 0);
-  const crowded = isPicture ? [{ lines: MAX_LINES }] : [{}, { lines }, ...tight];
-  return crowded
-    .map((type) => attempt(choices.at(-1) ?? null, type, true))
-    .reduce((best, layout) => (totalPx(layout) < totalPx(best) ? layout : best));
+  const roles = choices.at(-1) ?? null;
+  // Types are compared before commands are cut, which would make them equally wide.
+  const totalPx = (type: Choice) => [...attempt(roles, type).columns.values()].reduce((sum, px) => sum + px, 0);
+  const crowded: Choice[] = isPicture ? [{ lines: MAX_LINES }] : [{}, { lines }, ...tight];
+  const narrowest = crowded.reduce((best, type) => (totalPx(type) < totalPx(best) ? type : best));
+  return attempt(roles, narrowest, true);
 }
 
 function headOf(all: readonly string[], widthPx: number, hasLetters: boolean, measure: Measure): LogsLayout['head'] {

@@ -122,3 +122,26 @@ test('every entry of a short log is in view, with its whole command or with dots
   expect(texts).toEqual(['…', '…', '…', '…', '…', 'balance=4', 'balance=5']);
   expect(logs.legend.map(({ text }) => text)).toContain('… command not shown');
 });
+
+const ORDERS = `elect S1\n${writes(5, 'user')}\npartition S1 S2\nwrite order:17 = paid\nelect S3\nwrite order:17 = cancelled`;
+
+test.for([
+  ['a conflict', ORDERS, ['order:17=paid', 'order:17=cancelled']],
+  ['a repair', `${ORDERS}\nheal\nwait 400ms`, ['order:17=paid', 'order:17=cancelled']],
+  [
+    'an election',
+    `elect S1\n${writes(6, 'user')}\nwrite order:17 = cancelled\nelect S2`,
+    ['order:17=cancelled', 'no-op'],
+  ],
+] as const)('the entries of %s are whole before older ones get their terms', async ([, story, expected]) => {
+  const cells = (await logsOf(story, 170)).logs.rows.flatMap((row) => row.cells);
+  const texts = cells.flatMap(({ text, struck }) => [text?.lines.join(''), struck?.lines.join('')]);
+  expect(texts).toEqual(expect.arrayContaining([...expected]));
+});
+
+test('a command with a long key takes two lines before it is cut', async () => {
+  const pods = ['1 = Pending', '2 = Pending', '1 = Running'].map((pod) => `write /registry/pods/web-${pod}`);
+  const scene = await sceneOf(`servers etcd-0 etcd-1 etcd-2\nelect etcd-0\n${pods.join('\n')}`);
+  const { rows } = figureLogs(scene, 314, 170, true).logs;
+  expect(rows[0]?.cells.at(-1)?.text?.lines).toEqual(['/registry/pods/web-1=', 'Running']);
+});
