@@ -219,15 +219,24 @@ export function fitStates(
     const placed = isAllowed && place(form);
     if (placed) return placed;
   }
-  // At last, the note has only the servers without room. If it has none either, they get an ellipsis.
+  // At last, the note has only the servers without room. If it has none either, they leave out the key, and then the value.
   const lacking = servers.filter(({ label }) => !placement.get(label.key));
   if (lacking.length === 0) return placement;
   const note = noteLabel(sharedLines(lacking, 1, stage, MAX_LENGTH), stage);
   const ellipsis = { count: 0, beside: 0, length: MAX_LENGTH, mustBeTidy: false };
-  return (
-    add(placement, note, note.spots(placement), () => true) ??
-    lacking.reduce((placed, server) => addValues(placed, server, ellipsis) ?? placed, placement)
-  );
+  // Without their keys, the values of different keys would look like a disagreement.
+  const hasOneKey = new Set(servers.map(({ state }) => state.values[0]?.key)).size === 1;
+  function addShortest(placed: Placement, server: ServerState): Placement {
+    const [first] = server.state.values;
+    const values = first && hasOneKey && !first.isLabel ? [{ ...first, key: '…' }] : [];
+    const keyless = { ...server, state: { ...server.state, values } };
+    return (
+      addValues(placed, keyless, { ...ellipsis, beside: values.length }) ??
+      addValues(placed, server, ellipsis) ??
+      placed
+    );
+  }
+  return add(placement, note, note.spots(placement), () => true) ?? lacking.reduce(addShortest, placement);
 }
 
 /** One way to show the states. */

@@ -129,3 +129,12 @@ describe.for([319, 338, 314])('in a ring of %i px', (width) => {
     }
   });
 });
+
+test('among three cards, a server leaves out its key before its value', async () => {
+  const split = 'elect S1; write seat:14C = free; wait 200ms; partition S1 S2; elect S4';
+  const { values } = await ringOf(
+    `${split}; write seat:14C = alice to S1 as alice; write seat:14C = bob to S4 as bob`,
+    319,
+  );
+  expect(values.map(([text]) => text?.split(' = ')[1])).toEqual(['free', 'free', 'bob', 'bob', 'bob']);
+});
