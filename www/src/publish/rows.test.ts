@@ -194,7 +194,7 @@ test.for([650, 314])(
   async (width) => {
     const lines = 'partition S1 S2; write rent = paid; elect S3; write gas = paid as B; heal; wait 300ms';
     const drawing = await drawLast(`rule majority off; elect S1; ${lines}`, width);
-    const count = (id: number) => textsOf(drawing, id).filter((text) => text.endsWith('rent = paid')).length;
+    const count = (id: number) => textsOf(drawing, id).filter((text) => /rent = paid( …)?$/.test(text)).length;
     expect([count(1), count(3)]).toEqual([2, 0]);
   },
 );
@@ -231,4 +231,12 @@ test.for([
     expect(drawing.servers).toHaveLength(servers);
     expect(faultsOf(drawing)).toEqual([]);
   }
+});
+
+test.for([
+  ['partition S1 S2', 'no majority ↑'],
+  ['crash S5; partition S1 S2', 'no majority ↑↓'],
+  ['write x = 1; write y = 1; wait 200ms; isolate S3; write x = 2', 'x = 2 …'],
+])('after "%s", five rows say "%s"', async ([lines, text]) => {
+  expect(textsOf(await drawLast(`elect S1; ${lines}`))).toContain(text);
 });

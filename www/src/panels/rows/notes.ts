@@ -50,10 +50,21 @@ export function notesOf(server: ServerFacts, facts: Facts, subjects: Subjects): 
     const ids = facts.cuts.flatMap((one) => (one.to === id && one.isBoth === isBoth ? one.from : []));
     return ids.length > 0 && say(listOf(ids, t));
   };
-  const stateOf = (key: string): Note => {
+  const stateOf = (key: string, i: number, { length }: string[]): Note => {
+    // Without this mark, the other keys would seem not to be applied.
+    const more = i === length - 1 && server.state.size > length ? ' …' : '';
     const textOf = ({ state }: ServerFacts) => (statePrefix ?? `${key} = `) + (state.get(key) || '""');
-    const text = abridged(textOf(server), (one) => measure(one, SMALL) <= MAX_STATE_PX, facts.servers.map(textOf));
-    return { text, fill: shows('state') ? 'accent' : 'ink', isState: true, isOptional: !shows('state') };
+    const text = abridged(
+      textOf(server),
+      (one) => measure(one + more, SMALL) <= MAX_STATE_PX,
+      facts.servers.map(textOf),
+    );
+    return {
+      text: text.endsWith('…') ? text : text + more,
+      fill: shows('state') ? 'accent' : 'ink',
+      isState: true,
+      isOptional: !shows('state'),
+    };
   };
   const showsVotes = shows('votes') || !subjects.hasLog;
   const hasElection = showsVotes || facts.servers.some(({ look }) => look === 'candidate');

@@ -113,11 +113,12 @@ function hasRoomFor(plan: Plan, { servers, sides, entries, configuration, client
   );
 }
 
-/** A wall between the sides of a partition. A side is shaded if none of its servers could find a quorum in it. */
+/** A wall between the sides of a partition. A side is shaded if none of its servers could find a quorum there without a restart. */
 function drawSides(pen: Pen, { plan, facts, pitch, wallPx, yOf, used }: Step, sides: number[][]): void {
   const { width, t } = plan;
   const isMinority = sides.map((side) => {
-    const has = (id: number) => side.includes(id);
+    const has = (id: number) =>
+      side.includes(id) && facts.servers.some((one) => one.id === id && one.look !== 'crashed');
     return !facts.servers.some(({ id, configuration }) => has(id) && isQuorum(configuration, has, facts.needsMajority));
   });
   for (const [i, side] of sides.entries()) {
