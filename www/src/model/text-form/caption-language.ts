@@ -22,6 +22,8 @@ export function languageOfCaptions(text: string): Language {
   const lines = text.split(/[\r\n]+/);
   const captions = lines.filter((line) => CAPTION.test(line)).join('\n');
   if (!captions.match(HAN) || KANA.test(captions)) return 'en';
+  // A Chinese sentence may have any amount of English jargon.
+  if (/[。！？]\s*$/m.test(captions)) return 'zh';
 
   const commands = lines.filter((line) => !CAPTION.test(line) && !OTHER_PROSE.test(line)).join('\n');
   const commandWords = new Set(commands.toLowerCase().match(OTHER_WORD));
