@@ -31,6 +31,14 @@ test.for([
   await expect.poll(() => drawing.count()).toBe(1);
 });
 
+test('the drawing of a request in flight stays for its answer', async () => {
+  const figure = await open(`${REFUSAL} nowait; wait for RequestVote; highlight vote:S3>S2; > One.; wait 1s`);
+  await figure.locator('.drawing:visible').waitFor();
+  await figure.evaluate((node: RaftPlayground) => node.goTo('1200ms'));
+  await figure.getByText('Earlier').waitFor();
+  await expect.poll(() => figure.locator('.drawing:visible').textContent()).toContain('Refused');
+});
+
 test.for([
   ['crash S3', 'crash'],
   ['crash S2 S3', 'restart'],

@@ -1,5 +1,5 @@
 import { computed, effect, untracked } from '@preact/signals-core';
-import type { Run } from '../../engine/run.js';
+import type { Run, RunState } from '../../engine/run.js';
 import { displayOf } from '../../model/figure/display.js';
 import { checkViews, type FigureOptions, showsText } from '../../model/figure/figure.js';
 import {
@@ -300,9 +300,16 @@ export class Playground {
     const display = computed(() => displayOf(this.store.run));
     const authored = computed(() => captionHighlights(display.value));
     const outdated = computed(() => outdatedHighlights(authored.value));
+    const termOf = (state: RunState) => Math.max(...state.frame().servers.map(({ term }) => term));
+    const isVoteOutdated = () => {
+      const { run, moment } = current();
+      if (!run || !moment) return false;
+      const hasVote = authored.value[moment.number - 1]?.length !== outdated.value[moment.number - 1]?.length;
+      return hasVote && termOf(run) > termOf(run.at(moment.step));
+    };
     return effect(() => {
       const moment = whileAlive(current)?.moment;
-      const highlights = moment && whileAlive(() => this.store.playback?.isCaptionOutdated) ? outdated : authored;
+      const highlights = whileAlive(isVoteOutdated) ? outdated : authored;
       const ofLesson = showsText(this.#options.figure()) ? moment?.highlight : undefined;
       this.#setHighlight('moment', (moment && highlights.value[moment.number - 1]) ?? ofLesson ?? NO_HIGHLIGHT);
       // Report after the calls queued for a new run, so that a page that opens at step 3 gets no event for step 0.

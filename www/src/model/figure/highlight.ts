@@ -113,7 +113,7 @@ export function captionHighlights({ highlights = [], names }: Display): Highligh
 }
 
 /**
- * What stays of each caption's highlight once the caption is outdated. The drawing of a vote shows a past answer, which would
+ * What stays of each caption's highlight once a later term has begun. The drawing of a vote shows a past answer, which would
  * pass for that of a later election. So it goes, unless the next caption draws the same.
  */
 export function outdatedHighlights(highlights: Highlight[]): Highlight[] {
