@@ -1,7 +1,7 @@
 import type { Action, Membership, RuleName } from '../generated/glue.js';
 import * as is from './arguments.js';
 import { Client } from './client.js';
-import { RaftError } from './error.js';
+import { withHint } from './failure.js';
 import type { ActOutcome } from './outcome.js';
 import { type MessageRef, messageSelector, type ServerRef, serverId } from './references.js';
 import * as shapes from './shapes.js';
@@ -11,9 +11,13 @@ export abstract class Acting {
   /** Applies any action of the scenario format. At a past step, this starts a new branch and keeps the old one. */
   abstract act(action: Action): ActOutcome;
 
-  /** Delivers a message now, even if it is held. */
+  /** Delivers a message now, even if it is held. Throws `serverCrashed` if its receiver is crashed. */
   deliver(message: MessageRef): ActOutcome {
-    return this.act({ type: 'deliver', message: messageSelector(message) });
+    try {
+      return this.act({ type: 'deliver', message: messageSelector(message) });
+    } catch (error) {
+      throw withHint(error, 'serverCrashed', 'Or discard the message with drop(message), as deliverAll() does');
+    }
   }
 
   /** Drops a message. */
@@ -143,9 +147,8 @@ export abstract class Acting {
     try {
       return this.act({ ...is.plain(change, 'change'), ...shapes.at(options), type: 'changeMembership' } as Action);
     } catch (error) {
-      if (!(error instanceof RaftError) || error.reason !== 'noSuchServer') throw error;
       const hint = 'Only a spare can join: create the cluster with `spares`, as in { servers: 3, spares: 1 }';
-      throw new RaftError(error.code, `${error.message}. ${hint}`, error.details, error);
+      throw withHint(error, 'noSuchServer', hint);
     }
   }
 

@@ -19,12 +19,13 @@ import type {
 import { Acting } from './acting.js';
 import * as is from './arguments.js';
 import type { Failure } from './error.js';
+import { withHint } from './failure.js';
 import type { ExportFormat } from './formats/export.js';
 import { decodeLink, encodeLink } from './formats/link.js';
 import { replay } from './formats/replay.js';
 import { textOf } from './formats/streams.js';
 import { type Outline, type Packed, type RecordedAction, Transcript } from './formats/transcript.js';
-import type { Frame } from './frame.js';
+import { type Frame, leaderOf } from './frame.js';
 import { type EngineSource, Instance } from './loading/instance.js';
 import { arriving } from './loading/module.js';
 import { type ActOutcome, outcomeOf } from './outcome.js';
@@ -76,9 +77,14 @@ export class Cluster extends Acting {
   static async fromScenario(scenario: string | Scenario, source: EngineSource = {}): Promise<Cluster> {
     const json = is.json(scenario, 'scenario');
     is.longText(is.MAX_JSON)(json, 'scenario');
-    return new Cluster(
-      await Instance.make(source, ['fromScenario', json], ({ Replaying }) => replay(Replaying.create(true), json)),
-    );
+    try {
+      return new Cluster(
+        await Instance.make(source, ['fromScenario', json], ({ Replaying }) => replay(Replaying.create(true), json)),
+      );
+    } catch (error) {
+      const mayBeTextForm = /^\s*[\w#>]/.test(json);
+      throw mayBeTextForm ? withHint(error, 'notJson', 'Convert the text form with `raft-playground compile`') : error;
+    }
   }
 
   /** Opens a recording from `save()` or `pack()`. A long run is replayed in batches, so the page stays responsive. */
@@ -280,6 +286,11 @@ export class Cluster extends Acting {
         messages: s.messages(true).map(tellMessage),
       };
     });
+  }
+
+  /** Returns the id of the running leader with the highest term, or `null`. A crashed or paused server is not running. */
+  leader(): number | null {
+    return leaderOf(this.frame())?.id ?? null;
   }
 
   /** Returns up to `count` entries of a server's log. For a crashed server, they come from its disk. */

@@ -33,3 +33,9 @@ export const withReason = (
   reason: string,
   { code, message, details, reason: template = reason, args }: RaftError,
 ): RaftError => new RaftError(code, message, details, { reason, args: { ...args, template } });
+
+/** Adds advice to the message of an error that has this reason. Anything else is returned as it is. */
+export const withHint = (error: unknown, reason: string, hint: string): unknown =>
+  error instanceof RaftError && error.reason === reason
+    ? new RaftError(error.code, `${error.message}. ${hint}`, error.details, error)
+    : error;

@@ -104,6 +104,15 @@ export const MESSAGE_KIND = {
   readIndexReply: 10,
 } as const;
 
+/** The running leader with the highest term. */
+export function leaderOf<Server extends { role: number; status: number; term: number }>(frame: {
+  servers: readonly Server[];
+}): Server | undefined {
+  return frame.servers
+    .filter(({ role, status }) => role === ROLE.leader && status === STATUS.up)
+    .sort((a, b) => b.term - a.term)[0];
+}
+
 class Reader<N extends readonly string[]> {
   readonly width: number;
   /** Where each field is in a record. */

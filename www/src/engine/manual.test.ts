@@ -1,7 +1,7 @@
 // Driving a cluster by hand: ticks, deliveries, outcomes, and what the API reports about them.
 
 import { readFileSync } from 'node:fs';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster, type ClusterConfig, RaftError, type RpcView } from '../engine.js';
 import { chineseEvent } from '../i18n/zh/events.js';
 
@@ -321,5 +321,51 @@ describe('bad arguments', () => {
       }
     }
     expect([...failures]).toEqual([]);
+  });
+});
+
+test('leader() is the running leader with the highest term', async () => {
+  const cluster = await led({ rules: { preVote: false, voteStickiness: false } });
+  cluster.partition([[1], [2, 3]]);
+  cluster.timeout(2);
+  cluster.deliverAll();
+  expect([cluster.inspect(1).role, cluster.leader()]).toEqual(['leader', 2]);
+  cluster.crash(2);
+  expect(cluster.leader()).toBe(1);
+  cluster.pause(1);
+  expect(cluster.leader()).toBeNull();
+});
+
+test('a delivery to a crashed server throws, keeps the message, and names drop()', async () => {
+  const cluster = await led();
+  cluster.heartbeat(1);
+  cluster.crash(2);
+  expect(errorOf(() => cluster.deliver({ to: 2 }))).toMatchObject({
+    code: 'serverCrashed',
+    reason: 'serverCrashed',
+    args: { server: '2' },
+    message: expect.stringContaining('drop(message)'),
+  });
+  expect(cluster.messages().map(({ to }) => to)).toEqual([2, 3]);
+});
+
+test('fromScenario names `compile` for the text form, but not for broken JSON', async () => {
+  const refusal = (message: unknown) => ({ code: 'invalidScenario', reason: 'notJson', message });
+  await expect(Cluster.fromScenario('servers 3\nelect S1')).rejects.toMatchObject(
+    refusal(expect.stringContaining('raft-playground compile')),
+  );
+  await expect(Cluster.fromScenario('{ "cluster": ')).rejects.toMatchObject(
+    refusal(expect.not.stringContaining('compile')),
+  );
+});
+
+test.each(['TextDecoder', 'TextEncoder'])('without %s, the error names that global', async (name) => {
+  // The stub only makes Vitest restore the global.
+  vi.stubGlobal(name, undefined);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  Reflect.deleteProperty(globalThis, name);
+  await expect(Cluster.create({ servers: 3 })).rejects.toMatchObject({
+    code: 'loadFailed',
+    message: expect.stringContaining(`lacks a global that the engine needs (${name} is not defined)`),
   });
 });

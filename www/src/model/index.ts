@@ -1,6 +1,7 @@
-import { ROLE, STATUS } from '../engine/frame.js';
+import { STATUS } from '../engine/frame.js';
 import type { Happening, Marker, Scenario } from '../engine.js';
 
+export { leaderOf } from '../engine/frame.js';
 /** The types that views receive. No view calls the engine itself. */
 export type {
   Action,
@@ -116,13 +117,4 @@ export function countBits(bits: number): number {
 /** A server that has never been part of the cluster. It waits with an empty log to be added, and is not drawn until then. */
 export function isSpare(server: { member: number; voters: number; term: number; lastIndex: number }): boolean {
   return server.member === 0 && server.voters === 0 && server.term === 0 && server.lastIndex === 0;
-}
-
-/** The running leader with the highest term. */
-export function leaderOf<Server extends { role: number; status: number; term: number }>(frame: {
-  servers: readonly Server[];
-}): Server | undefined {
-  return frame.servers
-    .filter(({ role, status }) => role === ROLE.leader && status === STATUS.up)
-    .sort((a, b) => b.term - a.term)[0];
 }

@@ -81,6 +81,8 @@ export function instantiate<T>(createGlue: (module: WebAssembly.Module) => T, mo
   try {
     return createGlue(module);
   } catch (cause) {
+    if (cause instanceof ReferenceError)
+      throw loadFailure(`this environment lacks a global that the engine needs (${cause.message})`, null);
     throw loadFailure(`the wasm module does not belong to this build of raft-playground (${cause})`, null);
   }
 }
