@@ -1,4 +1,4 @@
-import { sheetOf } from '../ui/sheet.js';
+import { canAdoptSheets, sheetOf } from '../ui/sheet.js';
 import { printFallback } from './print.js';
 import size from './size.css?inline';
 
@@ -7,8 +7,9 @@ export function showPoster(element: HTMLElement): ShadowRoot {
   const root = element.shadowRoot ?? element.attachShadow({ mode: 'open' });
   const slot = document.createElement('slot');
   slot.className = 'poster';
-  root.adoptedStyleSheets = [sheetOf(size)];
   root.replaceChildren(slot);
+  if (!canAdoptSheets()) return root;
+  root.adoptedStyleSheets = [sheetOf(size)];
   printFallback(slot);
   return root;
 }

@@ -1,5 +1,8 @@
 const sheets = new Map<string, CSSStyleSheet>();
 
+/** False in jsdom, where applications run their tests. An element then only shows its children. */
+export const canAdoptSheets = (): boolean => !!globalThis.CSSStyleSheet?.prototype.replaceSync;
+
 /** The style sheet of a text, one for all that share it; adopted, because a strict policy allows no style elements. */
 export function sheetOf(css: string): CSSStyleSheet {
   let sheet = sheets.get(css);
