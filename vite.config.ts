@@ -19,6 +19,7 @@ import { challengeIndex } from './tools/scripts/site/challenge-index.mjs';
 import { fiveMinutesPages } from './tools/scripts/site/five-minutes.mjs';
 import { lessonFiles } from './tools/scripts/site/lesson-files.mjs';
 import { lessonPages } from './tools/scripts/site/lesson-pages/plugin.js';
+import { minimalPage } from './tools/scripts/site/minimal-page.mjs';
 import { pageStyleSheet } from './tools/scripts/site/page-styles.mjs';
 import { policyInPages } from './tools/scripts/site/policy.mjs';
 import { runnerPage } from './tools/scripts/site/runner-page.mjs';
@@ -74,6 +75,7 @@ export default defineConfig({
     policyInPages,
     sitePages,
     runnerPage,
+    minimalPage,
     siteFigures({ en: story('en'), zh: story('zh') }),
     leanSchema,
     scenarioTitles,

@@ -15,6 +15,8 @@ export const ENGINE = 'raft_wasm_bg.wasm';
 const DEBUG_ENGINE = 'raft_debug_bg.wasm';
 /** Only `npm start` writes it, when it builds the debug engine after the site. */
 const LATE_DEBUG_GLUE = 'raft_debug.js';
+/** No figure needs this script, and its name is a common one, so a user's file of that name does not stop the copy. */
+const ENGINE_SCRIPT = 'engine.js';
 
 /** @typedef {{ name: string, content: Uint8Array }} File */
 
@@ -54,7 +56,7 @@ export function copiedNames(dist) {
 
 /**
  * What to write so that the folder has these files of the package, and the `generated` ones. It throws if that would replace a
- * file of the user's.
+ * file of the user's, except that it skips `engine.js` with a warning.
  *
  * @param {string} dist
  * @param {string} folder
@@ -75,7 +77,7 @@ export function planCopy(dist, folder, wanted, options) {
   /** @type {Map<string, Uint8Array>} */
   const packaged = new Map(names.map((name) => [name, read(join(dist, name))]));
   const contents = [...packaged, ...(options.generated ?? [])];
-  const copied = contents.map(([name, content]) => ({ name, target: join(folder, name), content }));
+  let copied = contents.map(([name, content]) => ({ name, target: join(folder, name), content }));
   if (copied.length === 0) return { files: [], copied, debug };
 
   for (const path of new Set([folder, ...copied.map(({ target }) => dirname(target))])) {
@@ -83,12 +85,18 @@ export function planCopy(dist, folder, wanted, options) {
       throw new CopyError(`${path} is a file, not a folder`);
     }
   }
-  const conflicts = copied.filter(({ name, target, content }) => !canReplace(target, record[name], content));
+  const taken = copied.filter(({ name, target, content }) => !canReplace(target, record[name], content));
+  const conflicts = taken.filter(({ name }) => name !== ENGINE_SCRIPT);
   if (conflicts.length > 0) {
     throw new CopyError(`nothing was copied, because these files are yours or have been edited:
 ${conflicts.map(({ target }) => `  ${target}`).join('\n')}
 Move them, or choose another folder.`);
   }
+  for (const { target } of taken)
+    console.error(
+      `${target}: warning: this file is yours or has been edited, so it stays; move it to get the package's`,
+    );
+  copied = copied.filter((file) => !taken.includes(file));
 
   for (const { name, content } of copied) record[name] = hash(content);
   /** @type {File[]} */

@@ -1,7 +1,9 @@
 // `raft-playground copy`, and its files in a script tag.
 
+import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { promisify } from 'node:util';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { RaftPlayground } from '../src/raft-playground.js';
 import { expectFiguresToPlay, serve, visit } from './support/browser.js';
@@ -85,6 +87,33 @@ test('the copied embed.html plays a figure', async () => {
   );
   await expectFiguresToPlay(page);
   expect(problems).toEqual([]);
+});
+
+test('minimal.html runs unchanged beside the copied files', { tags: 'quick' }, async () => {
+  await copy('own');
+  for (const name of ['minimal.html', 'minimal.js'])
+    await copyFile(project.at(`node_modules/raft-playground/dist/${name}`), project.at(`own/${name}`));
+  const { page, problems } = await visit(`${await serve(project.at('own'))}minimal.html`);
+  await page.getByText('leader', { exact: true }).waitFor();
+  expect(problems).toEqual([]);
+});
+
+test("a user's engine.js stays, and copy and bake succeed with a warning", async () => {
+  await mkdir(project.at('game/raft'), { recursive: true });
+  await writeFile(project.at('game/raft/engine.js'), 'mine');
+  await writeFile(
+    project.at('game/index.html'),
+    `${HEAD}<raft-playground scenario="first-election" show="ring"></raft-playground>`,
+  );
+  const command = project.at('node_modules/raft-playground/bin/raft-playground.mjs');
+  for (const args of ['copy game/raft', 'copy game/raft --debug', 'bake game']) {
+    const { stderr } = await promisify(execFile)(process.execPath, [command, ...args.split(' ')], {
+      cwd: project.folder,
+    });
+    expect(stderr, args).toContain('engine.js: warning: this file is yours');
+    await expect(read('game/raft/engine.js')).resolves.toBe('mine');
+  }
+  await expect(read('game/raft/raft-playground.js')).resolves.toContain('RaftPlayground');
 });
 
 test('stepInto needs --debug and says so, and an update keeps the debug engine', async () => {

@@ -77,6 +77,7 @@ function siteLink(link, source, pages) {
   const target = posix.join(posix.dirname(source), path);
   const page = pages.find((one) => one.source === target);
   if (page) return linkTo(page) + hash;
+  if (/^www\/minimal\.(html|js)$/.test(target)) return `../${posix.basename(target)}`;
   // Of the other files in docs/, the site has only the pictures.
   return /^docs\/.*\.(png|svg|jpg|webp)$/.test(target) ? target.slice('docs/'.length) + hash : null;
 }

@@ -22,10 +22,10 @@ const site = useSite();
 const WITH_WORKER = { serviceWorkers: 'allow', reducedMotion: 'reduce' } as const;
 /** Storing the site takes hundreds of requests, so only the test's own time limit applies. */
 const STORING = { timeout: TEST_MS };
-/** The pages that people open. runner.html is only ever a hidden frame. */
+/** The pages with the site's shared tags. runner.html is a hidden frame, and minimal.html an example to copy. */
 const pages = () =>
   readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(
-    (name) => name.endsWith('.html') && name !== 'runner.html',
+    (name) => name.endsWith('.html') && !['runner.html', 'minimal.html'].includes(name),
   );
 
 /** Visits the host, and waits until the site is stored. */

@@ -7,11 +7,12 @@ import { listFolder } from '../folders.mjs';
 import { dist } from '../paths.mjs';
 import { BAKED_FILES } from './baked-files.mjs';
 
-/** Files with stable names that a page with figures needs. */
+/** Files with stable names that a page needs, for figures or for a cluster of its own. */
 const FOR_PAGES = [
   'raft-playground.js',
   'raft-playground.css',
   'raft-contrast.js',
+  'engine.js',
   'embed.html',
   'embed-resize.js',
   'raft_wasm_bg.wasm',
