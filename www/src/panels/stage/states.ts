@@ -157,13 +157,14 @@ export function fitStates(
       side.filter((b) => a < b).map((b) => [serverPosition(geometry, a), serverPosition(geometry, b)] as const),
     ),
   );
-  /** Whether a line has its value, crosses no link, and neither of its ends reaches towards a neighbour. */
-  const isTidy = (box: Box, id: number) =>
-    !box.lines?.[0]?.endsWith(' =') &&
-    !touches(links, box, 0.5) &&
-    [-1, 1].every((side) =>
-      isNearest({ x: box.x + (side * box.width) / 2, y: box.y }, serverPosition(geometry, id), geometry),
+  /** Whether an end of a line is nearer to a neighbour than to its own server. */
+  const reachesOut = (box: Box, id: number) =>
+    [-1, 1].some(
+      (side) => !isNearest({ x: box.x + (side * box.width) / 2, y: box.y }, serverPosition(geometry, id), geometry),
     );
+  /** Whether a line has its value, crosses no link, and stays at its server. */
+  const isTidy = (box: Box, id: number) =>
+    !box.lines?.[0]?.endsWith(' =') && !touches(links, box, 0.5) && !reachesOut(box, id);
 
   /** Puts a label in a free spot. `null` if there is none. */
   function add(placed: Placement, label: Label, spots: Iterable<Spot | null>, allows: (box: Box) => boolean) {
@@ -229,14 +230,19 @@ export function fitStates(
   function addShortest(placed: Placement, server: ServerState): Placement {
     const [first] = server.state.values;
     const values = first && hasOneKey && !first.isLabel ? [{ ...first, key: '…' }] : [];
-    const keyless = { ...server, state: { ...server.state, values } };
+    const keyless = { ...server, state: { values, size: 1 } };
     return (
       addValues(placed, keyless, { ...ellipsis, beside: values.length }) ??
       addValues(placed, server, ellipsis) ??
       placed
     );
   }
-  return add(placement, note, note.spots(placement), () => true) ?? lacking.reduce(addShortest, placement);
+  // A value that ends beside a neighbour could be read as the one that the neighbour lacks.
+  const shortened = servers.filter(
+    ({ id, label, isStale }) =>
+      placement.get(label.key)?.spot.some((box) => hasOneKey && !isStale && reachesOut(box, id)) ?? true,
+  );
+  return add(placement, note, note.spots(placement), () => true) ?? shortened.reduce(addShortest, without(shortened));
 }
 
 /** One way to show the states. */

@@ -12,9 +12,9 @@ import type { Scene } from '../view.js';
 import { ringScene } from './ring.js';
 
 /** `; ` separates the lines of the story. */
-async function ringOf(story: string, width: number, isPicture = false) {
+async function ringOf(story: string, width: number, isPicture = false, language: 'en' | 'zh' = 'en') {
   const recorded = await record(`${story}; > Look.`.replaceAll('; ', '\n'));
-  const scene = stillAt(recorded, 1, 'en').still.scenes[0] as Scene;
+  const scene = stillAt(recorded, 1, language).still.scenes[0] as Scene;
   const { height } = minimumSize(scene.run.frame().header.servers);
   const { stage, table } = ringScene(scene, width, isPicture ? undefined : height);
   const { geometry } = stage.context;
@@ -137,4 +137,11 @@ test('among three cards, a server leaves out its key before its value', async ()
     319,
   );
   expect(values.map(([text]) => text?.split(' = ')[1])).toEqual(['free', 'free', 'bob', 'bob', 'bob']);
+});
+
+test('in a crowded split brain, the old leader keeps its value, and its neighbour’s does not reach it', async () => {
+  const start = 'servers 北京 上海 广州 深圳 成都; elect 北京; write 库存 = 100; write 订单状态 = 待支付; wait 200ms';
+  const split = 'partition 北京 广州; write 订单状态 = 已支付 as 小明; elect 上海; write 订单状态 = 已取消 as 小红';
+  const { values } = await ringOf(`${start}; ${split}; highlight quorums`, 319, false, 'zh');
+  expect([values[0], values[4]]).toEqual([['… = 待支付'], ['… = 已取消']]);
 });
