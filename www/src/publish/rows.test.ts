@@ -240,3 +240,13 @@ test.for([
 ])('after "%s", five rows say "%s"', async ([lines, text]) => {
   expect(textsOf(await drawLast(`elect S1; ${lines}`))).toContain(text);
 });
+
+test('the rows show the key that is disputed now, also beside a candidate that is cut off', async () => {
+  const lag = 'write a = 1; write b = 1; write c = 1; wait 200ms; pause S5; write a = 2; write b = 2; > One.';
+  const split = 'resume S5; wait 300ms; partition S1 S2; elect S3; write c = 2';
+  const isolated = 'elect S1; write c = 1; wait 200ms; pause S4; isolate S5; write c = 2; timeout S5; wait 100ms';
+  const drawing = await drawLast(`elect S1; ${lag}; ${split}`);
+  expect(textsOf(drawing, 1).join()).toContain('c = 1 …');
+  expect(textsOf(drawing, 3).join()).toContain('c = 2 …');
+  expect(textsOf(await drawLast(isolated, 314), 1)).toContain('applied: c = 2');
+});

@@ -24,7 +24,7 @@ export interface Note {
 export interface Subjects {
   t: CoreStrings;
   measure: Measure;
-  /** The keys on which servers disagree. Each row has its values of them. */
+  /** The keys on which servers disagree at some caption. */
   stateKeys: string[];
   /** What stands before a value in place of its key, if the header names that. */
   statePrefix?: string | undefined;
@@ -37,9 +37,23 @@ const IN_ROWS: Detail[] = ['timeouts', 'progress', 'durable', 'quorums'];
 const MAX_KEYS = 8;
 const MAX_STATE_PX = 170;
 
+/** A server that lacks a key only because it is behind does not disagree. */
+const disagree = (a: ServerFacts, b: ServerFacts, key: string): boolean =>
+  a.state.has(key) && a.state.get(key) !== b.state.get(key) && (b.state.has(key) || b.lastApplied >= a.lastApplied);
+
+export const isDisputed = (key: string, servers: readonly ServerFacts[]): boolean =>
+  servers.some((a) => servers.some((b) => disagree(a, b, key)));
+
+/** A row has room for two keys. Those on which the servers disagree at this step are chosen first. */
+function keysInRows({ servers }: Facts, { stateKeys }: Subjects): string[] {
+  const chosen = unique([...stateKeys.filter((key) => isDisputed(key, servers)), ...stateKeys]).slice(0, 2);
+  return stateKeys.filter((key) => chosen.includes(key));
+}
+
 /** The most important first. */
 export function notesOf(server: ServerFacts, facts: Facts, subjects: Subjects): Note[] {
-  const { t, stateKeys, statePrefix, measure } = subjects;
+  const { t, statePrefix, measure } = subjects;
+  const stateKeys = keysInRows(facts, subjects);
   const { id, progress, receiving, written } = server;
   const { election, commit } = facts.quorums ?? {};
   const words = wordsOf(t);
@@ -67,9 +81,12 @@ export function notesOf(server: ServerFacts, facts: Facts, subjects: Subjects): 
     };
   };
   const showsVotes = shows('votes') || !subjects.hasLog;
-  const hasElection = showsVotes || facts.servers.some(({ look }) => look === 'candidate');
+  const votes = voteTexts(server, facts, showsVotes, t);
+  const has = (wanted: ServerFacts['look']) => facts.servers.some(({ look }) => look === wanted);
+  // A candidate that is cut off from a leader may campaign for the rest of the story.
+  const hasElection = showsVotes || (has('candidate') && !has('leader'));
   const voteColour = leadsOrCampaigns(server) ? server.description.colour : shows('votes') ? 'accent' : 'muted';
-  const hasState = shows('state') || !(hasElection || isCampaigning(server) || IN_ROWS.some(shows));
+  const hasState = shows('state') || !(hasElection || votes.length > 0 || IN_ROWS.some(shows));
   return [
     ...notes(
       'accent',
@@ -81,7 +98,7 @@ export function notesOf(server: ServerFacts, facts: Facts, subjects: Subjects): 
       election?.servers.includes(id) && t.cluster.quorumKey.elected(election.leader),
       commit?.servers.includes(id) && t.cluster.quorumKey.commits(commit.index),
     ),
-    ...notes(voteColour, ...voteTexts(server, facts, showsVotes, t)),
+    ...notes(voteColour, ...votes),
     ...notes('danger', cut(true, words.cutFrom), cut(false, words.cannotHear)),
     ...notes(
       'muted',
@@ -120,7 +137,10 @@ export function factsBelow(facts: Facts, subjects: Subjects): Note[] {
   });
   return [
     ...notes(reveals(highlight, 'configuration') ? 'accent' : 'ink', hasVoters ? quorumTexts(facts, t) : []),
-    ...notes('accent', [...(reveals(highlight, 'state') ? stateTexts(facts, subjects) : []), ...snapshots]),
+    ...notes('accent', [
+      ...(reveals(highlight, 'state') ? stateTexts(facts, keysInRows(facts, subjects), t) : []),
+      ...snapshots,
+    ]),
     ...notes('muted', faultTexts(facts, t)),
   ];
 }
@@ -142,7 +162,7 @@ function quorumTexts({ servers, configuration, needsMajority }: Facts, t: CoreSt
   return groups.map((group) => textOf(group[0].configuration, namesOf(group, t)));
 }
 
-function stateTexts({ servers, keys: used, highlight }: Facts, { t, stateKeys }: Subjects): string[] {
+function stateTexts({ servers, keys: used, highlight }: Facts, stateKeys: string[], t: CoreStrings): string[] {
   const words = wordsOf(t);
   const held = unique(servers.flatMap(({ state }) => [...state.keys()])).sort();
   if (stateKeys.length > 0 && held.every((key) => stateKeys.includes(key))) return [];

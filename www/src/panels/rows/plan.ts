@@ -11,7 +11,7 @@ import { type BelowPlan, planBelow } from './below.js';
 import { type CellStyle, type EntryText, linesOf, oneLinePx, pairOf, wholePx } from './entry-text.js';
 import { leadsOrCampaigns, type RowsScene, type ServerFacts } from './facts.js';
 import { groupsOf, most, range, sum, unique } from './lists.js';
-import { flowNotes, type Note, notesOf, type Subjects, widthOfNotes } from './notes.js';
+import { flowNotes, isDisputed, type Note, notesOf, type Subjects, widthOfNotes } from './notes.js';
 import { SMALL } from './pen.js';
 import type { Sample } from './survey.js';
 import { wordsOf } from './words.js';
@@ -165,19 +165,13 @@ function castOf({ run, story, t, moves }: RowsScene, samples: Sample[], size: Ro
       most(samples.map(({ sides, isStop }) => Math.min(sides.length - 1, isStop ? MAX_WALLS : 1))),
     ),
     keys: unique(entries.flatMap((entry) => pairOf(entry)?.[0] ?? [])),
-    stateKeys: unique([...samples.filter(({ isStop }) => isStop).flatMap(disputedKeys), ...written]).slice(0, 2),
+    stateKeys: unique([...samples.filter(({ isStop }) => isStop).flatMap(disputedKeys), ...written]),
     hasLog: isOpenEnded || servers.some(({ lastIndex }) => lastIndex > 0),
   };
 }
 
-/** A server that lacks a key only because it is behind does not disagree. */
-const disagree = (a: ServerFacts, b: ServerFacts, key: string): boolean =>
-  a.state.has(key) && a.state.get(key) !== b.state.get(key) && (b.state.has(key) || b.lastApplied >= a.lastApplied);
-
 const disputedKeys = ({ keys, servers }: Sample): string[] =>
-  unique([...keys, ...servers.flatMap(({ state }) => [...state.keys()])]).filter((key) =>
-    servers.some((a) => servers.some((b) => disagree(a, b, key))),
-  );
+  unique([...keys, ...servers.flatMap(({ state }) => [...state.keys()])]).filter((key) => isDisputed(key, servers));
 
 export const rolePx = (server: ServerFacts, measure: Measure): number =>
   measure(server.description.role, 12, leadsOrCampaigns(server));
