@@ -185,3 +185,10 @@ test.for([
   const { figure } = stillAt(recorded, undefined, 'en');
   expect(sizeOf(runsIn(recorded.recording), figure, '', false, 'en').heights).toMatchObject({ ring, logs });
 });
+
+test('a short story fits whole, so its columns hold still', async () => {
+  for (const captions of await captionsOf('elect S1\nwrite x = 1\n> One.\nwrite x = 2\n> Two.')) {
+    expect(captions[0]?.ofStory.isWhole).toBe(true);
+    expect(logProblems(captions)).toEqual([]);
+  }
+});
