@@ -147,4 +147,6 @@ test('on a phone, the outcome of a move appears above the ring, and a single goa
   await barButton(page, 'Let it play').click();
   await page.locator('.last-outcome', { hasText: 'S2 refuses' }).waitFor();
   await expect.poll(() => page.locator('.goal-track progress').count()).toBe(0);
+  await page.locator('.played-moves button').first().click();
+  await expect.poll(() => page.locator('.last-outcome').textContent()).toBe('');
 });

@@ -58,10 +58,11 @@ export class ChallengeSession {
   explainedEvent: RunEvent | undefined;
   readonly #store: Store;
   readonly #state;
-  readonly #isLookingBack = computed(() => {
-    const { run, state } = this.#store;
-    return run !== null && !state.playing && !hasReached(run.frame().header, this.attempt.position);
+  readonly #isAtEnd = computed(() => {
+    const { run } = this.#store;
+    return run === null || hasReached(run.frame().header, this.attempt.position);
   });
+  readonly #isLookingBack = computed(() => !this.#store.state.playing && !this.isAtEnd);
   readonly #isAtDecision = computed(() => {
     const { run, state } = this.#store;
     const { replayFrom } = this.state;
@@ -107,6 +108,11 @@ export class ChallengeSession {
   /** The attempt that is shown. */
   get attempt(): Attempt {
     return this.state.scene.attempt;
+  }
+
+  /** The views show the end of the last move. */
+  get isAtEnd(): boolean {
+    return this.#isAtEnd.value;
   }
 
   get isLookingBack(): boolean {
