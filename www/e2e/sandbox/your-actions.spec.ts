@@ -46,14 +46,19 @@ test('the keyboard goes back to before a snapshot, and returns to the first bran
     await button(name).click();
     await act((cluster) => cluster.advance(200));
   }
+  await act((cluster) => {
+    cluster.fork('without steps');
+    cluster.switchBranch(0);
+  });
   await expectRows(/You asked for a snapshot/, /x = 1: confirmed/);
   await rows.getByRole('button', { name: /^Just before: .*snapshot/ }).press('Enter');
   await expect.poll(() => rows.first().getAttribute('class')).toContain('ahead');
-  await act((cluster) => cluster.crash(1));
+  await element.locator('[data-server="1"]').press('Enter');
+  await element.getByRole('menuitem', { name: 'Crash' }).first().press('Enter');
   await expectRows(/You crashed S1/, /Switch to/, /x = 1: confirmed/);
   await rows.getByRole('button', { name: /^Switch to/ }).press('Enter');
-  await expectRows(/You asked for a snapshot/, /Switch to “branch 1”/, /x = 1: confirmed/);
-  await expect.poll(() => rows.locator(':focus').innerText()).toContain('branch 1');
+  await expectRows(/You asked for a snapshot/, /Switch to “branch 2”/, /x = 1: confirmed/);
+  await expect.poll(() => rows.locator(':focus').innerText()).toContain('branch 2');
   const track = await boxOf(element.locator('.scrubber .track'));
   await page.mouse.move(track.x + (track.width * 700) / 900, track.y + 15);
   await expect.poll(() => element.locator('.mark-hint').textContent()).toContain('snapshot');
