@@ -5,10 +5,11 @@ import { can } from '../../../engine/run.js';
 import type { EventView } from '../../../model/index.js';
 import { countedMoves, type Part, subjectOf } from '../../challenge/index.js';
 import type { Board } from './board.js';
+import { outcomeOf } from './outcome.js';
 import { isPartition, serversOf } from './places.js';
 
 export function goalTrack(board: Board): TemplateResult {
-  const { session, words, text } = board;
+  const { session, t, words, text } = board;
   const { challenge, attempt } = session;
   const { parts, heldMs } = attempt.status;
   const moves = attempt.moves.map(({ move }) => move);
@@ -31,7 +32,10 @@ export function goalTrack(board: Board): TemplateResult {
       <p class="current-goal">${headline(board)}</p>
       ${challenge.goal.map((part) => ('limit' in part ? nothing : html`<p inert>${partLine(board, part)}</p>`))}
     </div>
-    <p class="goal-notes">${challenge.goal.map(limit)}<span ?inert=${!session.isUntouched}>${howToMove(board) ?? words.paused}</span></p>
+    <p class="goal-notes">${challenge.goal.map(limit)}<span class="stacked">
+      <span ?inert=${!session.isUntouched}>${howToMove(board) ?? words.paused}</span>
+      <span class="last-outcome">${session.isAtEnd ? outcomeOf(session, moves.length - 1, t) : nothing}</span>
+    </span></p>
   </div>`;
 }
 
