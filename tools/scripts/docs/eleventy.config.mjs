@@ -33,7 +33,8 @@ export default async function configure(eleventy) {
   // Some pages lie outside docs/, so all are added by name.
   eleventy.ignores.add('docs/*.md');
   pages.forEach((entry, index) => {
-    const data = { entry, permalink: entry.file, layout: 'page.11ty.js', tags: 'manual' };
+    // A collection is sorted by date, which would otherwise be the moment at which each page was read.
+    const data = { entry, date: new Date(index), permalink: entry.file, layout: 'page.11ty.js', tags: 'manual' };
     eleventy.addTemplate(`pages/${posix.basename(entry.file, '.html')}.md`, texts[index], data);
   });
   eleventy.addTemplate('search.11ty.js', {
