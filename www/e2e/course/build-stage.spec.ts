@@ -21,6 +21,8 @@ const server = (page: Page, id: number) => pane(page).locator(`.stage [data-serv
 const labelOf = async (page: Page, id: number) => (await server(page, id).getAttribute('aria-label')) ?? '';
 const lineOf = (source: string, text: string) => source.split('\n').findIndex((line) => line.includes(text)) + 1;
 const failureOf = (source: string, stage: Stage) => grade(source, { stage, trials: TRIALS }).failure as Failure;
+const clockMs = async (page: Page) =>
+  Number((await pane(page).locator('.clock b').textContent())?.replace(/[^\d.]/g, ''));
 const seek = (page: Page, ms: number) =>
   pane(page)
     .locator('.seek')
@@ -134,7 +136,7 @@ test('playback continues past the end of what was recorded', async () => {
   const { page } = await run(solution(1), 1);
   await seek(page, 3_000);
   await changing(page, () => pane(page).locator('[data-do="play"]').click());
-  await expect.poll(async () => Number(await pane(page).locator('.seek').inputValue())).toBeGreaterThan(3_010);
+  await expect.poll(() => clockMs(page)).toBeGreaterThan(3_010);
 });
 
 test('a run that is playing plays on after an action', async () => {
@@ -143,7 +145,7 @@ test('a run that is playing plays on after an action', async () => {
     { source: solution(3), stage: 3 },
     { reducedMotion: 'no-preference' },
   );
-  const time = async () => Number(await pane(page).locator('.seek').inputValue());
+  const time = () => clockMs(page);
   await page.locator('#run').click();
   await expect.poll(time).toBeGreaterThan(0);
   await server(page, 2).focus();

@@ -222,7 +222,7 @@ test('the scrubber marks elections, leaders, commits and faults, and keys and po
   const box = await element.locator('.seek').boundingBox();
   if (!box) throw new Error('there is no scrubber');
   await page.mouse.move(box.x + 8 + ((box.width - 16) * from) / to, box.y + 10);
-  await expect.poll(() => element.locator('.mark-hint').textContent()).toContain('Fault');
+  await expect.poll(() => element.locator('.mark-hint').textContent()).toContain('partition: S1 S2 | S3 S4 S5');
   expect(problems).toEqual([]);
 });
 

@@ -47,7 +47,7 @@ test('the keyboard goes back to before a snapshot, and returns to the first bran
     await act((cluster) => cluster.advance(200));
   }
   await act((cluster) => {
-    cluster.fork('without steps');
+    cluster.fork();
     cluster.switchBranch(0);
   });
   await expectRows(/You asked for a snapshot/, /x = 1: confirmed/);
