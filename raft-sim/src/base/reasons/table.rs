@@ -192,7 +192,8 @@ reasons! {
 
     /// Errors in a file with a client history.
     HISTORIES {
-        InvalidHistory needs_four_columns() "four columns are needed here: process, :type, :f and value";
+        InvalidHistory needs_four_columns()
+            "four columns are needed here: process, :type, :f and value, with no quotes around :type and :f";
         InvalidHistory mixed_prefixes()
             "this event has no log prefix, unlike those before it; give a prefix to all events or to none";
         InvalidHistory second_test() "a second test begins here: split the log and check each part";

@@ -179,6 +179,8 @@ fn what_could_change_the_verdict_is_refused_by_name() {
         (TABLE.replace('\t', ","), "line 1", "separated by"),
         (TABLE.replace('\t', "; "), "line 1", "separated by"),
         ("process,type,f,value\n\"0\",\":invoke\",\":write\",\"1\"".into(), "line 2", "separated by"),
+        ("process\ttype\tf\tvalue\n\"0\"\t\":invoke\"\t\":write\"\t\"1\"".into(), "line 2", "no quotes"),
+        ("\t:invoke\t:write\t1\n\t:ok\t:write\t1".into(), "line 1", "four columns"),
         (format!("```json\n{}```", JSON.replace("null", "nil")), "line 10", "not JSON"),
         (format!("```\n{JSON}```\n").repeat(2), "line 13", "not JSON"),
         (format!("The history:\n```\n{JSON}```"), "line 1", "text before the history"),

@@ -167,7 +167,7 @@ export const REASONS: Templates = {
   formatNeedsRaft: '复制方案 {design} 只能导出为 history-jsonl 或 edn',
   tooManyClients: '该格式最多支持 {max} 个客户端，当前有 {got} 个',
 
-  needsFourColumns: '这里须有四列：process、:type、:f 和 value',
+  needsFourColumns: '这里须有四列：process、:type、:f 和 value，其中 :type 和 :f 不能加引号',
   mixedPrefixes: '这个事件没有日志前缀，而之前的事件有；请统一格式',
   secondTest: '这里开始了第二次测试，请拆分日志后分别检查',
   badSeparator: '各列须用制表符或空格分隔',

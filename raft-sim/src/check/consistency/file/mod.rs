@@ -254,10 +254,7 @@ impl FileFormat {
             None if start.starts_with(['[', '(']) || (start.starts_with('#') && !start.starts_with("# ")) => {
                 Ok(Self::Edn)
             }
-            None => Err(match text.lines().position(text::is_delimited_event) {
-                Some(line) => in_line(line, reasons::bad_separator()),
-                None => reasons::unknown_history_format().at("line 1"),
-            }),
+            None => Err(text::table_error(text).unwrap_or_else(|| reasons::unknown_history_format().at("line 1"))),
         }
     }
 }

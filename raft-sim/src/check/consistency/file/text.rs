@@ -16,9 +16,18 @@ pub(super) fn is_log(text: &str) -> Option<bool> {
     text.lines().find_map(Columns::of).map(|columns| columns.has_prefix)
 }
 
-/// Whether a line is an event as a CSV file or a Markdown table holds it.
-pub(super) fn is_delimited_event(line: &str) -> bool {
-    line.split([',', ';', '|']).skip(1).any(|cell| TYPES.contains(&cell.trim().trim_matches('"')))
+/// For a text without events: the error for its first line that is an event as a spreadsheet or a Markdown table holds it.
+pub(super) fn table_error(text: &str) -> Option<SimError> {
+    text.lines().enumerate().find_map(|(line, content)| {
+        let has_type_cell = |separators: &[char]| {
+            content.split(separators).skip(1).any(|cell| TYPES.contains(&cell.trim().trim_matches('"')))
+        };
+        if has_type_cell(&[',', ';', '|']) {
+            Some(in_line(line, reasons::bad_separator()))
+        } else {
+            has_type_cell(&['\t']).then(|| in_line(line, reasons::needs_four_columns()))
+        }
+    })
 }
 
 /// The text without the color codes of a terminal (`ESC [ … m`), and without any other escape character.
