@@ -141,6 +141,13 @@ test('with any number of moves, a phone shows the cluster and the bar together',
     await expect.poll(async () => (await middleOf(server(page, id))).y).toBeLessThan(bar?.y ?? 0);
 });
 
+test('on a phone, the room for an outcome leaves the ring’s last line above the bar', async () => {
+  const page = await open('lose-a-write', PHONE);
+  const legend = page.locator('[data-view="ring"]').getByText('Legend', { exact: true });
+  const barTop = async () => (await page.locator('.play-bar').boundingBox())?.y ?? 0;
+  await expect.poll(async () => (await middleOf(legend)).y < (await barTop())).toBe(true);
+});
+
 test('on a phone, the outcome of a move appears above the ring, and a single goal has no bar', async () => {
   const page = await open('elect-s3', PHONE);
   await moveButton(page, 'Time out S3').click();
