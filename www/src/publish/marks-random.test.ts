@@ -315,7 +315,8 @@ const RARE = ['leaving', 'removed', 'learner', 'reach old', 'is leader'];
 test('a sample of runs', async () => {
   const seen = new Set<string>();
   // In 11 only an old leader is left running, and in 21 the newest log has compacted an index that conflicts.
-  for (const seed of [1, 11, 21]) await checkRun(seed, seen);
+  // In 284 a server that is behind still has entries which the leader's snapshot covers.
+  for (const seed of [1, 11, 21, 284]) await checkRun(seed, seen);
   expect([...seen]).toEqual(expect.arrayContaining(['quorum', 'became leader', 'old leader', 'superseded']));
 });
 

@@ -129,10 +129,10 @@ export function columnsAt(plan: Plan, { servers }: Facts, { slots }: Logs, opene
       if (first <= last) columns.push({ first, last, kind: 'omitted', x: 0, px: Math.ceil(px) });
     };
     const kept = indexes.filter(({ index }) => Number(rank.get(index)) >= omitted);
-    const isFolded = (index: number) => index <= unplanned || Number(rank.get(index)) < folded;
     for (const [i, { index, look, whole, folded: px, isCompacted }] of kept.entries()) {
       if (index <= (columns.at(-1)?.last ?? 0)) continue;
       omitUpTo(index - 1);
+      const isFolded = (at: number) => (isCompacted && at <= unplanned) || Number(rank.get(at)) < folded;
       let count = 0;
       while (kept[i + count]?.index === index + count && kept[i + count]?.look === look && isFolded(index + count))
         count++;
