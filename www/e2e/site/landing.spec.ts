@@ -8,7 +8,7 @@ import { faults } from '../support/axe.js';
 import { position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { keeps } from '../support/kept.js';
-import { chooseLanguage } from '../support/site-bar.js';
+import { chooseLanguage, selectLanguage } from '../support/site-bar.js';
 
 const site = useSite();
 const { core } = readCurriculum();
@@ -216,7 +216,7 @@ test('on a phone, in Chinese, the search leads to the glossary, whose menu leads
   await term.click();
   await page.waitForURL(`${site.url}learn/zh/glossary.html#split-brain`);
   await expect.poll(() => faults(page)).toEqual([]);
-  await chooseLanguage(page, 'en');
+  await selectLanguage(page, 'en');
   await page.waitForURL(`${site.url}learn/glossary.html#split-brain`);
   expect(problems).toEqual([]);
 });

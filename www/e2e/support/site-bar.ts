@@ -14,11 +14,16 @@ export async function followBarLink(page: Page, name: string | RegExp): Promise<
   await link.click();
 }
 
-/** For a page that is translated in place. */
-export async function chooseLanguage(page: Page, language: string): Promise<void> {
+/** For a page that exists once for each language. The choice opens another page, so there is no menu to close. */
+export async function selectLanguage(page: Page, language: string): Promise<void> {
   const menu = page.getByRole('combobox', { name: /^(Language|语言)$/, includeHidden: true });
   await reveal(menu);
   await menu.selectOption(language);
+}
+
+/** For a page that is translated in place. */
+export async function chooseLanguage(page: Page, language: string): Promise<void> {
+  await selectLanguage(page, language);
   const more = page.locator('.site-bar [open] > summary');
   if (await more.isVisible()) await more.click();
 }
