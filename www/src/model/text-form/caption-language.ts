@@ -13,10 +13,14 @@ const IDENTIFIER = /[\d_]|.\p{Lu}|^.$/u;
 /** Chinese authors write these in Latin letters. */
 const RAFT_TERM =
   /^(raft|leader|follower|(pre-)?candidate|learner|voter|client|server|node|term|log|entry|entries|index|no-?op|heartbeat|(pre-)?vote|election|timeout|quorum|majority|(un)?committed|commit|apply|append|snapshot|lease|joint|consensus|split|brain|stale|read|write|put|get|state|machine|ms)s?$/i;
+/** The words that hold a sentence together. Jargon is borrowed from another language, but these are not. */
+const CHINESE_GRAMMAR = /[的了把被和与或在到从向给经由是后前]/;
+const ENGLISH_GRAMMAR = /\b(the|an|is|are|was|has|have|and|or|but|of|to|in|on|at|by|as|for|from|with|its?)\b/i;
+const QUOTED = /“[^”]*”|"[^"]*"|\([^)]*\)/g;
 
 /**
- * Chinese if the captions have Chinese, and at least as many words in it as in other languages. Names, commands and Raft's
- * terms do not count, because they are the same in any language.
+ * Chinese if the captions have only Chinese grammar, or at least as many words in Chinese as in other languages. Names, commands
+ * and Raft's terms do not count, because they are the same in any language.
  */
 export function languageOfCaptions(text: string): Language {
   const lines = text.split(/[\r\n]+/);
@@ -29,6 +33,7 @@ export function languageOfCaptions(text: string): Language {
   const commandWords = new Set(commands.toLowerCase().match(OTHER_WORD));
   let prose = captions.replace(CODE, ' ');
   for (const name of commands.match(HAN) ?? []) prose = prose.replaceAll(name, ' ');
+  if (CHINESE_GRAMMAR.test(prose.replace(QUOTED, ' ')) && !ENGLISH_GRAMMAR.test(prose)) return 'zh';
 
   const others = (prose.match(OTHER_WORD) ?? []).filter(
     (word) => !IDENTIFIER.test(word) && !RAFT_TERM.test(word) && !commandWords.has(word.toLowerCase()),
