@@ -158,6 +158,7 @@ function draw(time) {
 
 // ---- The controls and the main loop
 
+say('Click a server to crash it.');
 byId('write').onclick = () => askLeader(write);
 byId('snapshot').onclick = () => askLeader(takeSnapshot);
 byId('add').onclick = () => askLeader(addServer);

@@ -103,3 +103,19 @@ test('with no leader, or every server down, the buttons say why, and the animati
   await expect.poll(() => withRole('leader')).toHaveLength(1);
   expect(problems).toEqual([]);
 });
+
+test('the page invites a click only once the engine has loaded', async () => {
+  const { page } = await visit();
+  await expect.poll(() => page.getByRole('status').innerText()).toBe('Click a server to crash it.');
+
+  const broken = await site.visit('about:blank', { serviceWorkers: 'block' });
+  await broken.page.route('**/*.wasm', (route) => route.abort());
+  await Promise.all([broken.page.waitForEvent('pageerror'), broken.page.goto(`${site.url}minimal.html`)]);
+  await expect.poll(() => broken.page.getByRole('status').innerText()).toContain('The engine has not loaded');
+});
+
+test('the icon that the page names exists', async () => {
+  const { page } = await visit();
+  const address = await page.locator('link[rel="icon"]').evaluate((link: HTMLLinkElement) => link.href);
+  await expect(fetch(address)).resolves.toMatchObject({ status: 200 });
+});

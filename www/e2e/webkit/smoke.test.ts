@@ -14,6 +14,7 @@ const PAGES = {
     <raft-playground challenge="lose-a-write"></raft-playground>`,
   // The browser's window cannot be this narrow.
   'phone.html': '<!doctype html><iframe src="./#scenario=figure-8&lab" width="390" height="664"></iframe>',
+  'tablet.html': '<!doctype html><iframe src="minimal.html" width="1000" height="660"></iframe>',
 };
 const SERVER = '[part~="node"]';
 
@@ -115,6 +116,17 @@ describe('in WebKit', { tags: 'nightly' }, () => {
       );
     };
     await expect.poll(() => browser.read('iframe', overflows)).toEqual([0, 0, 0, 0]);
+  });
+
+  test('minimal.html has its logs beside its ring, and does not scroll sideways', async () => {
+    await open('tablet.html');
+    const layout = ({ contentDocument: page }: HTMLIFrameElement) => {
+      const [ring, logs] = [...(page?.querySelectorAll('svg') ?? [])].map((view) => view.getBoundingClientRect());
+      if (!page?.querySelector('.server') || !ring || !logs) return null;
+      const { scrollWidth, clientWidth } = page.documentElement;
+      return { isApart: ring.right <= logs.left, overflow: scrollWidth - clientWidth };
+    };
+    await expect.poll(() => browser.read('iframe', layout)).toEqual({ isApart: true, overflow: 0 });
   });
 
   test('a lesson underlines its glossary links, and plays to its next step', async () => {
