@@ -61,14 +61,15 @@ export const areOnOneSide = (walls: readonly Wall[], a: Point, b: Point): boolea
 
 /** The fraction of the way from `a` to `b` at which the first wall stands; infinite if there is none. */
 export function firstWall(walls: readonly Wall[], a: Point, b: Point): number {
-  const cross = (p: Point, q: Point, r: Point, s: Point) => (q.x - p.x) * (s.y - r.y) - (q.y - p.y) * (s.x - r.x);
-  return Math.min(
-    ...walls.map(([from, to]) => {
-      const whole = cross(a, b, from, to);
-      const way = cross(a, from, from, to) / whole;
-      const along = cross(a, from, a, b) / whole;
-      // The tolerance is for a link through the point where walls meet.
-      return way > 0 && way < 1 && along > -1e-6 && along < 1 ? way : Number.POSITIVE_INFINITY;
-    }),
-  );
+  let first = Number.POSITIVE_INFINITY;
+  for (const [from, to] of walls) {
+    const whole = cross(a, b, from, to);
+    const way = cross(a, from, from, to) / whole;
+    const along = cross(a, from, a, b) / whole;
+    // The tolerance is for a link through the point where walls meet.
+    if (way > 0 && way < 1 && along > -1e-6 && along < 1) first = Math.min(first, way);
+  }
+  return first;
 }
+
+const cross = (p: Point, q: Point, r: Point, s: Point) => (q.x - p.x) * (s.y - r.y) - (q.y - p.y) * (s.x - r.x);
