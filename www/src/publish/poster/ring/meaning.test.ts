@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { shownValues } from '../../../../testing/shown-values.js';
 import { minimumSize, serverPosition } from '../../../panels/stage/geometry/geometry.js';
 import { distance, firstWall } from '../../../panels/stage/geometry/walls.js';
-import { type Box, distanceTo } from '../../../panels/stage/labels/placement.js';
+import { type Box, distanceTo, overlap } from '../../../panels/stage/labels/placement.js';
+import { countKey } from '../../../panels/stage/messages/flights.js';
 import { NOTE } from '../../../panels/stage/states.js';
 import { record } from '../../markdown/recorder.js';
 import { stillAt } from '../../picture/picture.js';
@@ -26,7 +27,7 @@ async function ringOf(story: string, width: number, isPicture = false, language:
       .sort(([, a], [, b]) => distanceTo(box, a) - distanceTo(box, b))
       .map(([id]) => id);
     const isBeyondWall = firstWall(geometry.walls, box, serverPosition(geometry, server)) < 1;
-    return { heading, request: request.join(' '), nearest, isBeyondWall };
+    return { box, heading, request: request.join(' '), nearest, isBeyondWall };
   }
   const values = stage.servers.map(({ server: { id } }) => shownValues(id, linesOf(`state ${id}`), linesOf(NOTE)));
   return { stage, table, card, values };
@@ -41,6 +42,17 @@ describe.for([319, 338, 314])('in a ring of %i px', (width) => {
     const { card } = await ringOf(TWO_WRITES, width, kind === 'picture');
     expect(card('A', 3)).toMatchObject({ request: 'put balance = 102 → OK', nearest: 3, isBeyondWall: false });
     expect(card('B', 1)).toMatchObject({ request: 'put balance = 101 → unknown', nearest: 1, isBeyondWall: false });
+  });
+
+  test.for(['figure', 'picture'])('no message covers a card of a %s, or loses its count to it', async (kind) => {
+    const story = 'elect S1; partition S1 S2; elect S3; write balance = 70 nowait; wait for AppendEntries';
+    const { stage, card } = await ringOf(story, width, kind === 'picture');
+    const { box, heading, request, nearest } = card('A', 3);
+    expect(request).toBe('put balance = 70 → waiting');
+    if (nearest !== 3) expect(heading).toBe('client A at S3');
+    expect(stage.flights.filter((flight) => overlap(box, flight))).toEqual([]);
+    const counted = stage.flights.filter((flight) => stage.placement.get(countKey(flight)));
+    expect(counted.map(({ message }) => message.to)).toEqual(expect.arrayContaining([4, 5]));
   });
 
   test('a stale read stands at the old leader, and the write that it missed at the new one', async () => {
