@@ -1,0 +1,61 @@
+// Sentences about a move in a list of moves, where the answer to a request may have come after later moves.
+
+import type { Run } from '../../engine/run.js';
+import { TRAFFIC_CLIENT } from '../../model/sandbox.js';
+import type { UserMove } from '../../moves/user-move.js';
+import { z } from '../phrases/chinese.js';
+import { joinSentences } from '../phrases/counts.js';
+import { freePlay } from './free-play.js';
+import { type Narration, narrate } from './narrate.js';
+import { requestsOf } from './requests.js';
+import { type Names, Situation, type SituationOptions } from './situation.js';
+
+const OPTIONS: SituationOptions = {
+  // The user can no longer follow any advice.
+  offersHeal: false,
+  offersRestart: false,
+  offersCrash: false,
+  // A longer key or value would push the answer out of its row.
+  maxValueLength: 24,
+};
+
+const nextActions = (count: number): string => `your next ${count === 1 ? 'action' : `${count} actions`}`;
+const nextActionsZh = (count: number): string => (count === 1 ? '你的下一个操作' : `你接下来的 ${count} 个操作`);
+
+/** `server` is given if the move has sent requests to two servers. */
+const en = {
+  answered: (count: number, server?: string) =>
+    `${server ? `${server} answered` : 'The answer came'} only after ${nextActions(count)}.`,
+  gaveUp: (count: number, server?: string) =>
+    `The client gave up${server ? ` on ${server}` : ''} after ${nextActions(count)}.`,
+};
+
+const zh: typeof en = {
+  answered: (count, server) => z`${server ? `${server} 的` : ''}响应在${nextActionsZh(count)}之后才返回。`,
+  gaveUp: (count, server) => z`客户端在${nextActionsZh(count)}之后才放弃等待${server ? ` ${server}` : ''}。`,
+};
+
+/**
+ * Like `narrate`, but without advice. If a request ended after some of `laterMoves`, the result first says so. Otherwise a
+ * minority could seem to have committed a write, or a read that overlaps a write could seem stale.
+ */
+export function narratePastMove(run: Run, move: UserMove, laterMoves: readonly UserMove[], t: Names): Narration | null {
+  const names = { ...t, freePlay, ignoredClient: TRAFFIC_CLIENT };
+  const narration = narrate(run, move, names, OPTIONS);
+  if (!narration || laterMoves.length === 0) return narration;
+  const now = new Situation(run, move, names, OPTIONS);
+  const sentences = [...describeLateAnswers(now, laterMoves), narration.result].filter(Boolean);
+  return { ...narration, result: joinSentences(sentences, now.words.space) };
+}
+
+function describeLateAnswers(now: Situation, laterMoves: readonly UserMove[]): string[] {
+  const strings = { en, zh }[now.language];
+  const requests = requestsOf(now, now.move);
+  return requests.flatMap(({ call, server }) => {
+    const reply = now.replyTo(call);
+    const count = reply ? laterMoves.filter(({ step }) => step < reply.step).length : 0;
+    if (count === 0) return [];
+    const describe = reply?.answer === 'unanswered' ? strings.gaveUp : strings.answered;
+    return describe(count, requests.length > 1 ? server && now.name(server) : undefined);
+  });
+}
