@@ -35,6 +35,16 @@ test('an entry travels as its cell, and its loss leads to a red refusal', { tags
   expect(problems).toEqual([]);
 });
 
+test('only an entry on a cut link has a dashed outline', async () => {
+  const { element, button, act } = await openSandbox(site);
+  await button('Write').click();
+  const outlines = element.locator('.messages .cell .shape');
+  const dashes = () => outlines.evaluateAll((all) => all.map((one) => getComputedStyle(one).strokeDasharray).sort());
+  await expect.poll(dashes).toEqual(['none', 'none', 'none', 'none']);
+  await act((cluster) => cluster.cut(2, 1));
+  await expect.poll(dashes).toEqual(['3px, 2px', 'none', 'none', 'none']);
+});
+
 test('the keyboard goes back to before a snapshot, and returns to the first branch', { tags: 'quick' }, async () => {
   const sandbox = await openSandbox(site);
   const { page, element, button, act, problems } = sandbox;
