@@ -18,6 +18,7 @@ export const RELEASES = [
   '9632b105',
   '1a76faa2',
   '0d83b5f3',
+  '130fff52',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 

@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
+import type { RaftPlayground } from '../../src/raft-playground.js';
 import { distinctReleases } from '../../testing/distinct.js';
 import { fixture, RELEASES, type Release, rows } from '../../testing/examples.js';
 import { chooseFile, openBuild, shownCode } from '../support/build-page.js';
@@ -299,6 +300,11 @@ test.for([
   ['0d83b5f3', 'edited'],
   ['0d83b5f3', 'replaced'],
   ['0d83b5f3', 'named'],
+  ['130fff52', 'made'],
+  ['130fff52', 'edited'],
+  ['130fff52', 'replaced'],
+  ['130fff52', 'named'],
+  ['130fff52', 'rows'],
 ] as const)('a run that %s put in a post has its captions at their steps: as %s', async ([release, state]) => {
   const { address, moments } = JSON.parse(fixture(release, 'embed-page.json'))[state];
   const { page, problems } = await site.visit(address);
@@ -423,6 +429,51 @@ describe.each(RELEASES.slice(10))('the titles and server names of %s', (release)
     expect(problems).toEqual([]);
   });
 });
+
+describe.each(RELEASES.slice(14))('the rows of %s', (release) => {
+  const baked: BakedRows = JSON.parse(fixture(release, 'baked-rows.json'));
+  const servers = (page: Page) => page.locator('.rows-view [part~="node"]');
+
+  test.for(baked.sizes)(
+    'a baked page plays its stored recording at the height that it had at $width px',
+    async (size) => {
+      const { page, problems, host, moments, caption } = await visitBaked(
+        `${release}/baked-rows/index.html`,
+        join(dist, 'light'),
+        { viewport: { width: size.width, height: 800 }, reducedMotion: 'reduce' },
+      );
+      const figure = page.locator('raft-playground');
+      const height = async () => (await figure.boundingBox())?.height;
+      await expect.poll(moments).toEqual(baked.moments);
+      for (const [i, [, text]] of baked.moments.entries()) {
+        await figure.evaluate((node: RaftPlayground, number) => node.goTo(number), i + 1);
+        await expect.poll(caption).toContain(text);
+        await expect.poll(() => servers(page).count()).toBe(5);
+        await expect.poll(height, { message: text }).toBeCloseTo(size.height, 0);
+      }
+      expect(host.requests.filter((path) => path.endsWith('.wasm'))).toEqual([]);
+      expect(problems).toEqual([]);
+    },
+  );
+
+  test('a figure as one HTML file reopens on the Embed page as rows', async () => {
+    const { moments } = JSON.parse(fixture(release, 'embed-page.json')).rows;
+    const { page, problems } = await site.visit('embed-builder.html');
+    await page.locator('[type="file"]').setInputFiles(at(`www/fixtures/${release}/figure-rows.html`));
+    await expect.poll(() => shownMoments(page)).toEqual(moments);
+    await page.getByRole('radio', { name: 'Rows', checked: true }).waitFor();
+    await expect.poll(() => page.locator('raft-playground').getAttribute('show')).toBe('title rows caption');
+    await expect.poll(() => servers(page).count()).toBe(5);
+    expect(problems).toEqual([]);
+  });
+});
+
+/** What a release showed of its baked page with rows. */
+interface BakedRows {
+  moments: [step: number, text: string][];
+  /** The figure's size in px, which is the same at every caption. */
+  sizes: { width: number; height: number }[];
+}
 
 /** Leaves a tab as a release did a moment ago: with its id, and with its session in version 1 of the database. */
 function storeSession(page: Page, tabItems: Record<string, string>, record: object): Promise<unknown> {

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { textContent } from 'domutils';
 import { describe, expect, test } from 'vitest';
+import { RELEASES } from '../../../testing/examples.js';
 import { randomPage } from '../../../testing/highlighters.js';
 import { testSample } from '../../../testing/sample.js';
 import { record } from '../markdown/recorder.js';
@@ -553,7 +554,7 @@ describe('a figure downloaded from the Embed page', () => {
   const fileOf = (release: string) =>
     readFileSync(new URL(`../../../fixtures/${release}/figure.html`, import.meta.url));
 
-  test.for(['1a5f9a50', 'd17e570c', '9632b105', '1a76faa2', '0d83b5f3'])('of %s is left alone', async (release) => {
+  test.for(RELEASES.slice(9))('of %s is left alone', async (release) => {
     const site = { folder: 'raft', read: () => undefined };
     await expect(planPage('raft/figure.html', fileOf(release), site)).resolves.toBeUndefined();
   });
