@@ -20,6 +20,7 @@ import {
   widthsOf,
   windowAt,
 } from './plan.js';
+import { indexesIn } from './story.js';
 
 /** Every entry of a log of this length is in view, if only as its term. */
 const SHORT_LOG = 9;
@@ -70,11 +71,17 @@ const hidesMore = ({ layout, span }: FittedLogs, { logs, end }: StepNeeds): bool
     ([index, column]) => columnPx(index, column, { ...layout, mostPx: Infinity }) > widthAt(layout, index),
   );
 
-/** The ends of a short log, or of as many entries around an old highlighted one. */
-function surroundingsOf({ start, end, highlighted: [index = end] }: StepNeeds): number[] {
-  if (end - start < SHORT_LOG) return [end, start];
-  const first = Math.max(start, index - 1);
-  return index + SHORT_LOG <= end ? [first, first + SHORT_LOG - 1] : [];
+const isShort = ({ start, end }: StepNeeds): boolean => end - start < SHORT_LOG;
+
+/** The ends of a short log, or the neighbours of an old highlighted entry. */
+const surroundingsOf = (needs: StepNeeds): number[] =>
+  isShort(needs) ? [needs.end, needs.start] : neighboursOf(needs);
+
+/** As many indexes as a short log has, around a highlighted entry that is far from the end of a longer one. */
+function neighboursOf(needs: StepNeeds): number[] {
+  const index = needs.highlighted[0] ?? needs.end;
+  const first = Math.max(needs.start, index - 1);
+  return !isShort(needs) && index + SHORT_LOG <= needs.end ? indexesIn({ first, last: first + SHORT_LOG - 1 }) : [];
 }
 
 /** Adds and widens columns for what the story does not have, such as a reader's writes. */
@@ -151,21 +158,29 @@ function narrowed(layout: LogsLayout, needs: StepNeeds, t: CoreStrings) {
   }
 
   const meant = [...highlighted, ...named];
+  const firstOverwritten = overwritten.filter((index) => !overwritten.includes(index - 1));
+  const unusual = [...firstOverwritten, ...conflicting.slice(0, 1)];
+  const newest = Math.max(...[...widths.keys()].filter((index) => !isNoop(index)));
+  const neighbours = neighboursOf(needs);
+  const unusualNeighbours = unusual.filter((index) => neighbours.includes(index));
   show(highlighted, 'term', 'short');
   show(marked, 'term');
   show(named, 'short');
   show(meant, 'command', 'term');
   // A caption that points at no entry most likely speaks of these.
-  if (meant.length === 0 && highlightedSnapshots(needs).length === 0 && end - needs.start < SHORT_LOG) {
-    const newest = Math.max(...[...widths.keys()].filter((index) => !isNoop(index)));
-    show([...overwritten, ...conflicting.slice(0, 1), newest, end], 'command', 'all');
-  }
-  show(surroundingsOf(needs), 'term');
+  if (meant.length === 0 && highlightedSnapshots(needs).length === 0 && isShort(needs))
+    show([...unusual, newest, end], 'command', 'all');
+  show(isShort(needs) ? surroundingsOf(needs) : [...neighbours.slice(0, 1), ...unusualNeighbours], 'term');
   if (last === 0) show([end], 'term');
   showSnapshots(highlightedSnapshots(needs), halfPx);
   for (const index of meant) grant(index, pxOf(index, 'command'), MIN_CUT_PX);
   showSnapshots(snapshots, MIN_CUT_PX / 2);
-  show([...meant, ...overwritten].filter(isInView), 'command', 'all');
+  show([...meant, ...firstOverwritten].filter(isInView), 'command', 'all');
+  // The rest of a truncation comes before ordinary commands, apart from the newest.
+  const rest = overwritten.filter((index) => isInView(index) && !firstOverwritten.includes(index));
+  if (rest.length > 0) show([...unusual, newest, ...rest].filter(isInView), 'all');
+  // A longer log does not fit anyway, so a few whole commands tell more than many terms.
+  show([...unusualNeighbours, ...neighbours], 'short');
 
   const inView = [...widths.keys()].filter(isInView).sort((a, b) => b - a);
   const commands = [...conflicting.slice(0, 1).filter(isInView), ...inView].filter((index) => !isNoop(index));

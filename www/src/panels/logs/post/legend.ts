@@ -152,5 +152,17 @@ export function placeLegend(legend: readonly LegendItem[], layout: LogsLayout, l
   const short = legend.map((item) => ({ ...item, text: item.short ?? item.text }));
   const usual = Math.min(lines, LEGEND_LINES);
   const whole = [fill(legend, 0, ITEM_GAP, usual), fill(short, 0)].find(({ isWhole }) => isWhole);
-  return whole ?? fill(short, EDGE_PX + TIGHT_GAP, TIGHT_GAP);
+  if (whole) return whole;
+  const cut = (items: readonly LegendItem[]) => fill(items, EDGE_PX + TIGHT_GAP, TIGHT_GAP);
+  const inOrder = cut(short);
+  const minor = short.filter((item) => isMinor(item, layout));
+  const minorLast = cut([...short.filter((item) => !minor.includes(item)), ...minor]);
+  return basicsIn(minorLast) > basicsIn(inOrder) ? minorLast : inOrder;
 }
+
+/** Whether it gives way to the term and the commit bar. That of C_old,new does only where tight rows took the legend's room. */
+const isMinor = ({ key }: LegendItem, { choice }: LogsLayout): boolean =>
+  key === 'joint' ? choice.isTight === true : ['change', 'omitted', 'noop'].includes(key);
+
+const basicsIn = ({ items }: PlacedLegend): number =>
+  items.filter(({ key }) => key === 'term' || key === 'commit').length;

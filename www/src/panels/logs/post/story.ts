@@ -170,6 +170,10 @@ export function addEntry(
   return added;
 }
 
+/** The first indexes of a range. They are more than a window has. */
+export const indexesIn = ({ first, last }: { first: number; last: number }): number[] =>
+  Array.from({ length: Math.min(RECENT_ENTRIES, last - first + 1) }, (_, i) => first + i);
+
 /** The indexes that a step is about. */
 export interface Subjects {
   highlighted: number[];
@@ -188,9 +192,7 @@ export function subjectsAt(state: RunState, { highlight, caption, given, since =
   const servers = drawnServers(frame, readMembership(state));
   const reference = newestServer(frame.servers)?.id ?? 1;
   const ends = servers.map(({ lastIndex }) => lastIndex).sort((a, b) => b - a);
-  const highlighted = targetsOf(highlight, 'entries').flatMap(({ first, last }) =>
-    Array.from({ length: Math.min(RECENT_ENTRIES, last - first + 1) }, (_, i) => first + i),
-  );
+  const highlighted = targetsOf(highlight, 'entries').flatMap(indexesIn);
   const marks = [...revealedMarks(highlight), ...(reveals(highlight, 'commit') ? (['commit'] as const) : [])];
   const marked = servers.flatMap((server) => {
     const at = markedIndexes({ ...server, progress: progressOf(frame, server.id) });
@@ -222,7 +224,7 @@ export function subjectsAt(state: RunState, { highlight, caption, given, since =
     marked: descending([...snapshots, ...marked]),
     named: descending(named),
     conflicting: descending(conflicting).reverse(),
-    overwritten: distinct(overwritten.map(({ first }) => first)),
+    overwritten: distinct(overwritten.flatMap(indexesIn)),
   };
   return { ...subjects, wanted: distinct([...Object.values(subjects).flat(), ...ends, end]) };
 }

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { placeLegend } from '../../../panels/logs/post/legend.js';
 import { record } from '../../markdown/recorder.js';
 import { pictureOf, stillAt } from '../../picture/picture.js';
+import { recordFigure } from '../../record-figure.js';
 import type { Block } from '../blocks.js';
 import type { Scene } from '../view.js';
 import { drawLogs, drawPosterLogs, figureLogs } from './logs.js';
@@ -144,4 +145,34 @@ test('a command with a long key takes two lines before it is cut', async () => {
   const scene = await sceneOf(`servers etcd-0 etcd-1 etcd-2\nelect etcd-0\n${pods.join('\n')}`);
   const { rows } = figureLogs(scene, 314, 170, true).logs;
   expect(rows[0]?.cells.at(-1)?.text?.lines).toEqual(['/registry/pods/web-1=', 'Running']);
+});
+
+const commandsIn = ({ logs }: ReturnType<typeof figureLogs>) =>
+  logs.rows[0]?.cells.map(({ text, dots }) => (text ?? dots)?.lines.join(''));
+
+test('each overwritten command is whole before older entries are', async () => {
+  const lost = 'partition S1 S2\nwrite role = guest\nwrite user = bob';
+  const repaired = 'elect S3\nwrite role = owner\nwrite user = eve\nheal\nwait 500ms';
+  const shown = await logsOf(`elect S1\nwrite user = ann\nwrite role = admin\n${lost}\n${repaired}`, 250);
+  const struck = shown.logs.rows[0]?.cells.flatMap((cell) => cell.struck?.lines ?? []);
+  expect(struck).toEqual(['role=guest', 'user=bob']);
+  expect(commandsIn(shown)?.slice(-2)).toEqual(['role=owner', 'user=eve']);
+});
+
+const ITEMS = Array.from({ length: 13 }, (_, i) => `write item${i + 1} = ${7 * (i + 1)}`);
+
+test('in a long log, the neighbours of a highlighted entry are whole', async () => {
+  const shown = await logsOf(`${LED}\n${ITEMS.join('\n')}\nhighlight #3`, 250);
+  expect(commandsIn(shown)).toEqual(expect.arrayContaining(['item1=7', 'item2=14', 'item3=21', 'item4=28']));
+  expect(commandsIn(shown)).not.toContain('…');
+});
+
+test('on a phone, the legend explains terms and the commit bar before configurations', async () => {
+  const attributes = { scenario: 'joint-consensus', show: 'ring logs caption' };
+  const { still } = stillAt({ attributes, recording: await recordFigure(attributes) }, 3, 'en');
+  const shown = figureLogs(still.scenes[0] as Scene, 338, 170, false);
+  const { items, more } = placeLegend(shown.logs.legend, shown.layout, shown.layout.legendLines);
+  expect(items.map(({ text }) => text)).toEqual(['not committed', 'term', 'known committed']);
+  expect(more).not.toBeNull();
+  expect(commandsIn(shown)).toEqual(['no-op', 'learner S4', 'learner S5', 'C_old,new']);
 });
