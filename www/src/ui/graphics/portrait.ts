@@ -138,9 +138,11 @@ function letters(element: SVGTextElement, whole: CSSStyleDeclaration, place: Pla
     const bounds = RIGHT_TO_LEFT.test(content) && content === element.textContent ? element.getBBox() : undefined;
     at += content.length;
     const central = ['central', 'middle'].includes(style.dominantBaseline);
+    // Browsers disagree on whether the start of centered text includes its baseline's shift, but not on where its letters are.
+    const cell = element.getExtentOfChar(first);
     const stroke = Number.parseFloat(style.strokeWidth) > 0 ? colour(style.stroke) : null;
     marks.push(
-      text(content, (bounds?.x ?? x) + half, y, {
+      text(content, (bounds?.x ?? x) + half, central ? cell.y + cell.height / 2 : y, {
         matrix,
         stroke,
         fill: colour(style.fill),
