@@ -4,6 +4,7 @@ import type { RecordedAction } from '../../src/engine/formats/transcript.js';
 import type { Cluster } from '../../src/engine.js';
 import type { Language } from '../../src/i18n/index.js';
 import type { Scenario, Words } from '../../src/model/index.js';
+import { graphemes } from '../../src/util/graphemes.js';
 import { describeAge } from '../age.js';
 import { STRINGS } from './strings.js';
 
@@ -44,7 +45,7 @@ export function titleAndSize({ id, title, cluster }: Scenario, members = 0): Pic
 }
 
 function shorten(text: string): string {
-  const letters = [...text];
+  const letters = graphemes(text);
   return letters.length > MAX_TITLE ? `${letters.slice(0, MAX_TITLE).join('')}…` : text;
 }
 

@@ -1,5 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
+import { graphemes } from '../../util/graphemes.js';
 import { UNSET } from './labels.js';
 
 /** What the state machines of the running servers held at a moment. */
@@ -51,6 +52,6 @@ function valuesOf({ key, held }: Holdings['keys'][number], t: PanelStrings): Tem
 
 function brief(value: string | null): string {
   if (value === null) return UNSET;
-  const letters = [...value];
+  const letters = graphemes(value);
   return letters.length > MAX_LETTERS ? `…${letters.slice(1 - MAX_LETTERS).join('')}` : value;
 }

@@ -1,5 +1,7 @@
 // Shortens the texts of the logs without making them say something else.
 
+import { graphemes } from '../../util/graphemes.js';
+
 export const OMITTED = '…';
 
 /** How many characters are kept on each side of a difference, the most first. */
@@ -7,8 +9,11 @@ const CONTEXTS = [6, 2, 0];
 /** A shorter start says nothing. */
 const MIN_START = 2;
 
+/** The digit of a keycap emoji is no number. */
+const NUMBER = /(-?\d+(?:[.,_]\d+)*(?!\p{M}))/u;
+
 /** A number is one token, so it is whole or absent. */
-const tokensOf = (text: string): string[] => text.match(/-?\d+(?:[.,_]\d+)*|./gsu) ?? [];
+const tokensOf = (text: string): string[] => text.split(NUMBER).flatMap((part, i) => (i % 2 ? part : graphemes(part)));
 
 /** As much of the start of a text as fits, and each place where it first differs from one of `others`. Otherwise only "…". */
 export function abridged(text: string, fits: (text: string) => boolean, others: readonly string[] = []): string {

@@ -1,5 +1,7 @@
 // The average width of a text, for figures. Pictures use the upper bound in text.ts.
 
+import { glyphs, graphemes } from '../../util/graphemes.js';
+
 /** Widths in em: of an average letter, and what is added for each letter that a pattern matches. */
 const STYLES = {
   regular: [0.56],
@@ -18,7 +20,7 @@ const IS_SQUARE = /[\u2E80-\uFFEF]/;
 export function widthOf(text: string, size: number, style: Style = 'regular'): number {
   const [average, ...corrections] = STYLES[style];
   let em = 0;
-  for (const letter of text) em += IS_SQUARE.test(letter) ? 1 : average;
+  for (const letter of glyphs(text)) em += IS_SQUARE.test(letter) ? 1 : average;
   let extra = 0;
   for (const [pattern, each] of corrections) extra += each * (text.match(pattern)?.length ?? 0);
   return em * size + extra * size;
@@ -28,7 +30,7 @@ export function widthOf(text: string, size: number, style: Style = 'regular'): n
 export function fitted(text: string, size: number, room: number, style?: Style): string {
   if (widthOf(text, size, style) <= room) return text;
   let part = '';
-  for (const letter of text) {
+  for (const letter of graphemes(text)) {
     if (widthOf(`${part}${letter}…`, size, style) > room) break;
     part += letter;
   }

@@ -1,3 +1,4 @@
+import { graphemes } from '../../util/graphemes.js';
 import { widthOf } from './letters.js';
 
 export const nameWidth = (name: string, size: number): number => widthOf(name, size, 'bold');
@@ -45,7 +46,7 @@ export function fittedNames(
   let best: string[] = [];
   for (const shorten of SHORTENINGS) {
     const texts = names.map((name) => {
-      const letters = [...name];
+      const letters = graphemes(name);
       let text = name;
       for (let length = letters.length - 1; length > 0 && !fits(text); length--)
         text = mark(shorten(letters, length), name);

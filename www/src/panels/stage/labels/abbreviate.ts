@@ -2,6 +2,7 @@
 
 import type { ClientFact } from '../../../model/stage-facts.js';
 import type { StageData } from '../../../ui/cluster/facts.js';
+import { graphemes } from '../../../util/graphemes.js';
 import { shorten } from '../../../util/shorten.js';
 
 /** Returns a text whole, or with about `length` characters. Both ends stay, so that a cut number reads as no other. */
@@ -18,10 +19,10 @@ export function abbreviator({ states, clients }: Pick<StageData, 'states' | 'cli
   return (text, length) => {
     const short = shorten(text, length);
     if (short === text) return text;
-    const alike = [...texts].filter((other) => shorten(other, length) === short).map((other) => [...other]);
+    const alike = [...texts].filter((other) => shorten(other, length) === short).map(graphemes);
     if (alike.length < 2) return short;
     const differences = alike.flatMap((a) => alike.map((b) => a.findIndex((letter, i) => letter !== b[i])));
-    const letters = [...text];
+    const letters = graphemes(text);
     const starts = [0, ...differences.filter((i) => i >= 0), letters.length - PIECE];
     const isKept = (i: number) => starts.some((start) => i >= start && i < start + PIECE);
     const pieces = letters.map((letter, i) => (isKept(i) ? letter : isKept(i - 1) ? '…' : '')).join('');

@@ -1,3 +1,5 @@
+import { graphemes } from '../../../util/graphemes.js';
+
 /** Lists servers by name. Three or more consecutive servers with default names become a range, such as `S1–S3`. */
 export function serverList(ids: readonly number[], nameOf: (id: number) => string): string {
   const isPlain = (id: number) => ids.includes(id) && nameOf(id) === `S${id}`;
@@ -16,6 +18,6 @@ export function wrap(parts: readonly string[], fits: (line: string) => boolean):
       if (lines.length > 0 && fits(joined)) return lines.with(-1, joined);
       return lines.concat(fits(piece) ? piece : split(piece));
     }, []);
-  const byLetter = (word: string) => fill([...word], '', (letter) => [letter]);
+  const byLetter = (word: string) => fill(graphemes(word), '', (letter) => [letter]);
   return fill(parts, ' ', (part) => fill(part.split(' '), ' ', byLetter));
 }
