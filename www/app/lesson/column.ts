@@ -2,7 +2,7 @@ import { finishedAll } from '../progress.js';
 import { isRuleOff, sandboxHash, variantOf } from './address.js';
 import { all, one, reveal, t, textOf } from './dom.js';
 import type { Pair } from './pair.js';
-import type { Position, RunText } from './run-text.js';
+import { type Position, type RunText, stepInView } from './run-text.js';
 import type { Violation } from './violation.js';
 
 export interface LessonState extends Position {
@@ -46,7 +46,7 @@ export class Column {
     this.#drawChoices(state);
     const pair = this.#pairs.get(run);
     this.#drawInvitation(pair?.first ?? run);
-    const isBetween = run === pair?.second || (run === pair?.first && step === run.steps.length);
+    const isBetween = run === pair?.second || (run === pair?.first && stepInView(state) === run.steps.length);
     one('.skip-ahead').hidden = !isBetween || phase === 'outcomes' || phase === 'explore';
     one('.left-story').hidden = inStory;
     // While a question is open, its options are the main action.
@@ -85,7 +85,7 @@ export class Column {
     } else if (phase === 'predict') {
       reveal(current?.text, coming?.item, coming?.prediction?.element, coming?.prediction?.reason);
       say(noticeAt(step + 1), coming?.prediction?.spoken);
-    } else if (phase === 'playing') reveal(coming?.item);
+    } else if (phase === 'playing') reveal(one('.skip-ahead'), coming?.item, coming?.text.parentElement);
     else if (phase === 'explore') reveal(one('.exploration'));
     else if (current) {
       reveal(one('.skip-ahead'), current.item, violation, current.text.parentElement);
@@ -115,11 +115,13 @@ export class Column {
     return step === 0 && phase === 'step' ? t.start : t.next;
   }
 
-  #drawChoices({ run, phase }: LessonState): void {
+  #drawChoices(state: LessonState): void {
+    const { run, phase } = state;
     const isExploring = phase === 'explore';
-    // The variants appear after the first run, and then stay.
+    // The variants appear with the first run's last step, and then stay. On its arrival, they would move its text.
+    const isAtEnd = run.isRead || stepInView(state) === run.steps.length;
     const isPastFirstRun =
-      run.key !== 'main' || run.isRead || isExploring || finishedAll().has(this.root.dataset.lesson as string);
+      run.key !== 'main' || isAtEnd || isExploring || finishedAll().has(this.root.dataset.lesson as string);
     if (isPastFirstRun) for (const chips of all('.chips')) chips.hidden = false;
     for (const chip of all('.chips button'))
       chip.ariaPressed = String(isExploring ? 'explore' in chip.dataset : chip.dataset.variant === variantOf(run.key));

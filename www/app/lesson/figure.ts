@@ -5,6 +5,8 @@ import { isRuleOff, variantOf } from './address.js';
 export interface FigureListener {
   /** The run has reached a step, or the learner has left the story. */
   moment(number: number, inStory: boolean): void;
+  /** Called for each frame of playback, and after a press or a new step, which may have begun or ended it. */
+  frame(): void;
   /** The run could not be opened. */
   failure(failure: Failure): void;
 }
@@ -25,6 +27,7 @@ export class Figure {
   #failure: Failure = { code: 'loadFailed', message: '' };
   /** The step whose views are shown. */
   #step = '';
+  #frameRequest = 0;
 
   constructor(element: RaftPlayground, listener: FigureListener) {
     this.element = element;
@@ -38,10 +41,21 @@ export class Figure {
       const { number, inStory } = (event as CustomEvent<{ number: number; inStory: boolean }>).detail;
       if (!this.#opening && this.#run !== null) listener.moment(number, inStory);
     });
+    // The element has no event for Play and Pause.
+    for (const type of ['click', 'keydown', 'momentchange'])
+      element.addEventListener(type, () => this.#watchPlayback(), { capture: true });
   }
 
   get isOpen(): boolean {
     return this.#opening === null && this.element.cluster !== null;
+  }
+
+  /** Whether the run has moved on from a step. 0 is the start. */
+  isPast(step: number): boolean {
+    const now = this.element.cluster?.view();
+    const moment = this.element.moments[step - 1];
+    if (!now) return false;
+    return moment ? now.timeMs > moment.timeMs || now.step > moment.step : now.timeMs > 0;
   }
 
   /** Shows a step of one of the lesson's runs. Resolves to false if it fails, or if another run is asked for first. */
@@ -77,6 +91,14 @@ export class Figure {
     this.#set('show', showFor(extra));
     if (step !== this.#step) this.#set('main-view', main);
     this.#step = step;
+  }
+
+  #watchPlayback(): void {
+    cancelAnimationFrame(this.#frameRequest);
+    this.#frameRequest = requestAnimationFrame(() => {
+      if (this.isOpen) this.#listener.frame();
+      if (this.element.playing) this.#watchPlayback();
+    });
   }
 
   #set(name: string, value: string | null): void {

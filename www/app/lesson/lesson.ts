@@ -9,16 +9,17 @@ import { Exploration } from './exploration.js';
 import { Figure } from './figure.js';
 import { Outcomes } from './outcomes.js';
 import { type Pair, pairRuns, sequelsOf } from './pair.js';
-import { RunText } from './run-text.js';
+import { RunText, stepInView } from './run-text.js';
 
 /** Whether an open question comes before the next step. */
 const asksAfter = (run: RunText, step: number): boolean => run.steps[step]?.prediction?.isAnswered === false;
 
 /** The element shows only the cluster at the opening, and hides its voter table until a question is answered. */
-function pageState({ run, step, phase, inStory }: LessonState): NonNullable<UiState['lessonPage']> {
+function pageState(state: LessonState): NonNullable<UiState['lessonPage']> {
+  const { run, step, phase, inStory } = state;
   if (!inStory || phase === 'explore') return 'steps';
   if (step === 0 && phase === 'step') return 'opening';
-  return asksAfter(run, phase === 'playing' ? step + 1 : step) ? 'question' : 'steps';
+  return asksAfter(run, stepInView(state)) ? 'question' : 'steps';
 }
 
 /** Keeps the text, the figure and the address at the same place in a lesson. */
@@ -41,6 +42,7 @@ export class Lesson {
     this.#outcomes = new Outcomes(element);
     this.#figure = new Figure(element, {
       moment: (step, inStory) => this.#follow(step, inStory),
+      frame: () => this.#followPlayback(),
       failure: (failure) => {
         if (this.#state.phase === 'explore') this.#exploration?.showRefusal(failure);
         else root.classList.add('text-only');
@@ -156,7 +158,8 @@ export class Lesson {
   /** Goes to the end of the step that is playing. With breakpoints in Rust, playback takes it there. */
   #finishStep(): void {
     const { run, step } = this.#state;
-    const store = this.#figure.element.debugTarget.store?.() as Store | null;
+    // `<raft-contrast>` has no debugger.
+    const store = this.#figure.element.debugTarget?.store?.() as Store | null | undefined;
     if (!store?.playback?.playTo(step + 1, true)) this.#show(run, step + 1);
   }
 
@@ -182,10 +185,23 @@ export class Lesson {
     if (inStory) void this.#stateViolation();
   }
 
+  /** The figure's own Play also shows a step's text while it plays, unless that would answer an open question. */
+  #followPlayback(): void {
+    const { run, step, phase, inStory } = this.#state;
+    const { playing, moments } = this.#figure.element;
+    if (!inStory) return;
+    if (playing && (phase === 'step' || phase === 'predict')) {
+      // A first step at 0 ms has nothing to play.
+      const from = step === 0 && moments[0]?.timeMs === 0 ? 1 : step;
+      if (from < run.steps.length && !asksAfter(run, from) && this.#figure.isPast(from))
+        this.#set({ step: from, phase: 'playing' });
+    } else if (!playing && phase === 'playing' && !this.#figure.isPast(step)) this.#set({ phase: 'step' });
+  }
+
   #set(change: Partial<LessonState>): void {
     this.#state = { ...this.#state, ...change };
     const { run, step, phase } = this.#state;
-    const pictured = phase === 'explore' ? run.steps.length : phase === 'playing' ? step + 1 : step;
+    const pictured = phase === 'explore' ? run.steps.length : stepInView(this.#state);
     const asked = phase === 'predict' ? run.steps[step]?.prediction?.element.dataset.main : undefined;
     this.#figure.showViews(`${run.key} ${pictured} ${asked}`, run.viewAt(pictured), asked ?? run.mainViewAt(pictured));
     this.#figure.element.dataset.untaught = run.untaughtAt(step);

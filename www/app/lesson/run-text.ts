@@ -9,6 +9,9 @@ export interface Position {
   phase: 'step' | 'predict' | 'playing' | 'takeaway' | 'outcomes' | 'explore';
 }
 
+/** The step whose text the learner is reading: the one that is playing, or else the last one reached. */
+export const stepInView = ({ step, phase }: Position): number => (phase === 'playing' ? step + 1 : step);
+
 export interface StepText {
   item: HTMLElement;
   text: HTMLElement;
@@ -33,7 +36,7 @@ export class RunText {
     this.takeaway = one('.takeaway', element);
     this.steps = all('ol > li', element).map((item, i) => {
       const prediction = item.querySelector<HTMLElement>('.prediction');
-      one('.step', item).dataset.playing = t.playing;
+      one('.step p', item).dataset.playing = t.playing;
       one('.step', item).addEventListener('click', ({ target }) => {
         const isSelecting = getSelection()?.isCollapsed === false && !(target instanceof HTMLButtonElement);
         if (!isSelecting && !(target as Element).closest('a')) on.step(i + 1);
