@@ -1,10 +1,11 @@
 // Carries what the user wrote for one run over to the next post of that run.
 
 import type { Cluster } from '../../src/engine.js';
-import type { Strings } from '../../src/i18n/index.js';
+import { languageIn, type Strings } from '../../src/i18n/index.js';
 import { timeIn } from '../../src/model/figure/story.js';
 import { type Annotations, byPosition, type Caption } from '../../src/publish/captions/annotations.js';
 import { annotateRun } from '../../src/publish/captions/auto-captions.js';
+import { unmarkedWording } from '../../src/publish/captions/unmarked-wording.js';
 import { actionsOf, readSavedRun } from '../../src/state/author-marks.js';
 import { numbered, withOpeningInRange } from './caption-edits.js';
 import { NO_REST, viewsOf, withView } from './options.js';
@@ -22,13 +23,17 @@ export interface Post {
 export function withEarlierEdits(next: Post, earlier: Post, t: Strings): Omit<Post, 'run'> {
   const shared = lastSharedStep(next, earlier);
   const fits = ({ step = 0 }: Caption): boolean => step <= shared;
+  const { step: end } = earlier.run.frame().header;
   // An address without `until` never had generated captions.
   const base: Annotations =
     earlier.annotations.until === undefined ? { title: '', captions: [] } : annotateRun(earlier.run, t).annotations;
+  earlier.run.seek(end);
+  const unmarked = unmarkedCaptions(earlier, t);
+  const wasGenerated = (one: Caption): boolean => one.isGenerated || generatedAt(unmarked, one)?.text === one.text;
   // Another release, or another language, words a generated caption differently.
   const saved = earlier.annotations.captions
     .map((one) => ({ step: earlier.run.stepAt(one.timeMs), ...one }))
-    .map((one): Caption => (one.isGenerated && generatedAt(base.captions, one)) || one);
+    .map((one): Caption => (wasGenerated(one) && generatedAt(base.captions, one)) || one);
   const differing = numbered(without(saved, base.captions));
   const typed = differing.filter(({ isGenerated }) => !isGenerated);
   const removed = without(base.captions, saved).filter(fits);
@@ -74,6 +79,12 @@ export function withEarlierEdits(next: Post, earlier: Post, t: Strings): Omit<Po
     rest: moment('rest', numberOf(numbered(next.annotations.captions)[Number(next.options.rest) - 1])),
   };
   return { annotations, options: withOpeningInRange({ ...next.options, ...earlier.options, ...moments }, shown) };
+}
+
+/** For an address that marks no caption as generated, the captions that its run got when it was stored. Moves the run. */
+function unmarkedCaptions({ run, annotations: { captions, until } }: Post, t: Strings): Caption[] {
+  if (until === undefined || captions.some(({ isGenerated }) => isGenerated)) return [];
+  return annotateRun(run, { ...t, postWords: unmarkedWording(languageIn(t.tag)) }).annotations.captions;
 }
 
 const generatedAt = (captions: Caption[], { step }: Caption): Caption | undefined =>

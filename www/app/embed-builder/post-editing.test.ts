@@ -60,7 +60,7 @@ test('edits and options stay when the run goes on', async () => {
   Object.assign(first.options, { allow: 'crash', rest: '3' });
   run.restart(2);
   const second = await post(run, first);
-  expect(textsOf(second).slice(0, 3)).toEqual(['Calm.', expect.stringContaining('is confirmed'), 'Boom.']);
+  expect(textsOf(second).slice(0, 3)).toEqual(['Calm.', expect.stringContaining('confirms the write'), 'Boom.']);
   expect(textsOf(second).at(-1)).toContain('S2 restarts');
   expect(second).toMatchObject({ annotations: { title: 'Mine', unplaced: [] }, options: first.options });
 });
@@ -76,6 +76,21 @@ test('a post of 0.1.9 keeps each of its captions when its run goes on, and gets 
   const { captions, unplaced } = (await post(run, earlier, '')).annotations;
   expect(captions.slice(0, -1)).toMatchObject(earlier.annotations.captions);
   expect([captions.at(-1)?.text, unplaced]).toEqual([expect.stringContaining('S2 restarts'), []]);
+});
+
+test('an unmarked caption in the wording of 0.1.9 does not count as typed when its step is gone', async () => {
+  const run = await sandbox();
+  const earlier = await post(run);
+  earlier.annotations.captions = earlier.annotations.captions.map((one) => ({
+    ...one,
+    isGenerated: false,
+    text: one.text.replace('S2 replicates and confirms the write x = 1.', 'The write x = 1 is confirmed.'),
+  }));
+  expect(textsOf(earlier).join()).toContain('is confirmed');
+  run.seekTime(400);
+  run.crash(1);
+  const next = await post(run, earlier);
+  expect([textsOf(next), next.annotations.unplaced]).toEqual([textsOf(await post(run)), []]);
 });
 
 test('the generated captions of a post of 0.1.10 do not count as typed, whatever their wording', async () => {
@@ -161,7 +176,7 @@ test('a typed caption is listed as unplaced where the run differs, until the use
   run.crash(3);
   run.advance(900);
   const second = await post(run, first);
-  expect(textsOf(second).join('|')).toMatch(/^Calm\.\|[^|]*confirmed[^|]*\|S3 crashes/);
+  expect(textsOf(second).join('|')).toMatch(/^Calm\.\|[^|]*confirms the write[^|]*\|S3 crashes/);
   expect(second.options.end).toBeUndefined();
   expect((await post(run, second)).annotations.unplaced).toEqual(['Boom.']);
   expect((await post(await sandbox(2), first)).annotations).toMatchObject({

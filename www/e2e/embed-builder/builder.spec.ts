@@ -140,7 +140,7 @@ test('a run that is put in a post confirms its write, and then tells of the cras
   await figure.getByRole('button', { name: 'Step by step', exact: true }).click();
   await caption('S2 <b>leads</b>.');
   for (const [number, text, status] of [
-    [2, 'The write x = 1 is confirmed.', 'up'],
+    [2, 'S2 replicates and confirms the write x = 1.', 'up'],
     [3, 'S2 crashes.', 'crashed'],
   ] as const) {
     await figure.evaluate((node: RaftPlayground, to) => node.goTo(to), number);

@@ -52,8 +52,8 @@ const CASES: Record<string, Case> = {
   },
   'a flapping link only delays a leader': {
     lines: 'crash 1; crash 4; flap 2 3; play 120; write; play 400',
-    en: /is confirmed.*only while a flapping link is up/,
-    zh: /已确认.*只有抖动的链路连通时/,
+    en: /confirms the write.*only while a flapping link is up/,
+    zh: /确认写入.*只有抖动的链路连通时/,
     never: /unavailable|replace|不可用/,
   },
   'after a crash, the cluster lacks a new leader': {
@@ -118,8 +118,8 @@ const CASES: Record<string, Case> = {
   'a configuration counts before it is committed': {
     servers: 3,
     lines: 'crash 3; add 4; play 200; crash 4; write; play 100; remove 3; play 300',
-    en: /must wait.*as soon as it is appended\. A commit now needs 2 of 3.*is confirmed.*S3 is removed/,
-    zh: /请求只能等待.*一追加到日志就生效.*已确认.*S3 被移出集群/,
+    en: /must wait.*as soon as it is appended\. A commit now needs 2 of 3.*confirms the write.*S3 is removed/,
+    zh: /请求只能等待.*一追加到日志就生效.*确认写入.*S3 被移出集群/,
   },
   'a leader that steps down without a successor leaves none': {
     servers: 3,
@@ -133,10 +133,17 @@ const CASES: Record<string, Case> = {
     en: /(S\d) [^|.]*wins term[^|]*\1’s log has the confirmed write/,
     zh: /就在 S\d 的日志里/,
   },
+  'a single server replicates nothing': {
+    servers: 1,
+    lines: 'play 100; write; play 100',
+    en: /The write x = 1 is confirmed/,
+    zh: /写入 x = 1 已确认/,
+    never: /replicates|复制/,
+  },
   'writes that simply succeed have one caption each': {
     lines: ['crash 1', 'restart 1', 'crash 3', 'restart 3'].map((move) => `write; play 100; ${move}`).join('; '),
-    en: /(The write x = \d is confirmed.*){4}/,
-    zh: /(写入 x = \d 已确认.*){4}/,
+    en: /(S2 replicates and confirms the write x = \d.*){4}/,
+    zh: /(S2 把 x = \d 复制给 Follower，随后确认写入.*){4}/,
     never: /client|客户端/,
   },
   'two reads are “twice”': {

@@ -100,7 +100,7 @@ testSample(sized({ ci: [...seedsUpTo(40), ...DIVERGING_SEEDS], full: seedsUpTo(2
       expect(text).not.toMatch(/You|Restart|Press/);
       const [, crashed] = /S(\d) crashes/.exec(text) ?? [];
       if (crashed) expect(servers[Number(crashed) - 1]?.status).toBe(STATUS.crashed);
-      const [, value] = /x = (\d+) is confirmed/.exec(text) ?? [];
+      const [, value] = /(?:confirms the write |The write (?=x = \d+ is confirmed))x = (\d+)/.exec(text) ?? [];
       if (value) expect(replay.history()).toContainEqual(expect.objectContaining({ value, outcome: 'ok' }));
     }
   },
@@ -114,7 +114,9 @@ test('a crash at the step that confirms a write does not overtake it', async () 
   run.crash(leaderOf(run.frame())?.id ?? 0);
   const { figure, texts } = await post(run);
   expect(figure?.divergenceMs).toBeNull();
-  expect(texts.join('|')).toMatch(/^S2 leads.*\|A client writes x = 1\.\|The write x = 1 is confirmed.*\|S2 crashes\./);
+  expect(texts.join('|')).toMatch(
+    /^S2 leads.*\|A client writes x = 1\.\|S2 replicates and confirms the write x = 1.*\|S2 crashes\./,
+  );
   expect((await post(run, 'zh')).texts.at(-1)).toContain('S2 宕机。');
 });
 
@@ -170,7 +172,7 @@ test('a hundred actions and Auto traffic are all played, and the writes share a 
   }
   const { texts, omitted, figure } = await post(run);
   expect(omitted).toEqual(['traffic']);
-  expect(texts[1]).toMatch(/^100 writes, from y = 0 to y = 99, are confirmed\./);
+  expect(texts[1]).toMatch(/^S2 replicates and confirms 100 writes, from y = 0 to y = 99\./);
   expect(texts.join()).not.toContain('x =');
   expect(figure?.divergenceMs).toBeNull();
 });
@@ -191,7 +193,7 @@ test('the answer to a request is told after a later move', async () => {
   run.advance(15);
   run.crash(1);
   run.advance(200);
-  expect((await post(run)).texts.join('|')).toMatch(/S1 crashes.*\|The write x = 1 is confirmed\./);
+  expect((await post(run)).texts.join('|')).toMatch(/S1 crashes.*\|S2 replicates and confirms the write x = 1\./);
 });
 
 test('a follower that returns from a partition deposes the leader, and each cause is told when it happens', async () => {
@@ -208,7 +210,7 @@ test('a follower that returns from a partition deposes the leader, and each caus
   const stepOf = (part: string) => captions.find(({ text }) => text.includes(part))?.step;
   const steps = (kind: 'returned' | 'becomeCandidate' | 'becomeFollower', server?: number) =>
     run.lastEvents({ kinds: [kind], limit: 100, ...(server && { server }) }).map(({ step }) => step);
-  expect(stepOf('x = 1 and x = 2 are confirmed')).toBe(steps('returned')[0]);
+  expect(stepOf('confirms the writes x = 1 and x = 2')).toBe(steps('returned')[0]);
   expect(steps('becomeCandidate', 3)).toContain(stepOf('It cannot win, because it reaches only 1 of 3 servers.'));
   expect(steps('becomeFollower', 2)).toContain(stepOf('makes S2 step down'));
   expect(texts.join('|')).toMatch(/heals.*\|S3 has raised its term in \d elections.* wins term/);

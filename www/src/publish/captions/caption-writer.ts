@@ -1,10 +1,9 @@
 // Writes the captions of a post: how things start, what the user does and what follows from it, and how things end.
 
 import type { Cluster } from '../../engine.js';
-import type { Strings } from '../../i18n/index.js';
 import { tellActions } from './actions.js';
 import type { Caption } from './annotations.js';
-import { CaptionDraft, type Span } from './draft.js';
+import { CaptionDraft, type PostStrings, type Span } from './draft.js';
 import { tellElections } from './elections.js';
 import { tellCatchUps, tellOverwrites, tellResends, tellSnapshots } from './logs.js';
 import { tellMembership } from './membership.js';
@@ -19,7 +18,7 @@ const MAX_MOVES = 24;
 /** `isContinued`: a script's own captions tell the run up to the span's start. Moves the run. */
 export function writeCaptions(
   run: Cluster,
-  t: Strings,
+  t: PostStrings,
   span: Span,
   { isContinued }: { isContinued: boolean },
 ): { captions: Caption[]; isCutShort: boolean } {

@@ -11,8 +11,8 @@ import { leaderOf } from '../../model/index.js';
 
 const SEEDS = seedsUpTo(sized({ ci: 20, full: 60 }));
 const SERVERS = '((?:S\\d(?:, | and )?)+|(?:[Aa]ll )?[Ff]ive servers)';
-const WRITES = '(?:The writes? ((?:x = \\d+(?:, | and )?)+)|(\\w+) writes, from x = (\\d+) to x = (\\d+),)';
-const COUNTS = ['Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
+const WRITES = '(?:[Tt]he writes? ((?:x = \\d+(?:, | and )?)+)|(\\w+) writes, from x = (\\d+) to x = (\\d+),?)';
+const COUNTS = ['four', 'five', 'six', 'seven', 'eight', 'nine'];
 const OUTCOMES: Record<string, string> = { confirmed: 'ok', refused: 'fail', fail: 'fail', 'no answer': 'unknown' };
 
 const numbersIn = (text = ''): number[] =>
@@ -65,7 +65,8 @@ async function burstyRun(seed: number): Promise<Cluster> {
 function valuesOf([, listed, count = '', first, last]: RegExpMatchArray): number[] {
   if (listed) return numbersIn(listed);
   const values = Array.from({ length: Number(last) - Number(first) + 1 }, (_, i) => Number(first) + i);
-  expect(values).toHaveLength(COUNTS.includes(count) ? COUNTS.indexOf(count) + 4 : Number(count));
+  const spelt = COUNTS.indexOf(count.toLowerCase());
+  expect(values).toHaveLength(spelt < 0 ? Number(count) : spelt + 4);
   return values;
 }
 
@@ -93,6 +94,14 @@ function check(run: Cluster, text: string): string[] {
       expect([1, 2, 3, 4, 5].filter((id) => values.every((value) => has(id, value))).length, text).toBe(
         Number(match[6]),
       );
+  }
+  for (const match of all(`replicates and confirms ${WRITES}\\.(?: (\\d) of 5 (?:servers|voters) ha)?`)) {
+    const values = valuesOf(match);
+    const leader = Number(text[match.index - 2]);
+    expect(run.inspect(leader).role, text).toBe('leader');
+    for (const value of values) expect(outcomeOf(value), text).toBe('ok');
+    const holders = [1, 2, 3, 4, 5].filter((id) => values.every((value) => has(id, value)));
+    if (match[5]) expect(holders, text).toHaveLength(Number(match[5]));
   }
   for (const match of all(`${WRITES} (?:is|are) (?:still )?waiting`))
     for (const value of valuesOf(match)) expect(outcomeOf(value), text).toBeNull();

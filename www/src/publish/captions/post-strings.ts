@@ -5,6 +5,7 @@ import type { Tally } from '../../model/reach/connectivity.js';
 import { isRefusal } from '../../narration/moves/strings.js';
 import { z } from '../../narration/phrases/chinese.js';
 import { capitalise, list, NOUNS, outOf, spellOut, totalZh } from '../../narration/phrases/counts.js';
+import { type OverwriteText, overwritten } from '../../narration/phrases/logs.js';
 import { whyRefused } from '../../narration/phrases/votes.js';
 import { capitalize } from '../../util/capitalize.js';
 import type { Language } from '../../util/language.js';
@@ -21,6 +22,8 @@ export type Requests = { count: number } & (
   | { kind: 'read'; key: string }
   | { kind: 'other'; command: string }
 );
+
+export type Writes = Extract<Requests, { kind: 'write' }>;
 
 /** One of several leaders. It has no age if another one leads the same term. */
 export interface Target {
@@ -230,12 +233,18 @@ const en = {
     };
     return `${requests(what)} ${outcomes[answer]}.`;
   },
+  replicates: (leader: string, { count, entries }: Writes) =>
+    count <= MAX_LISTED
+      ? `${leader} replicates and confirms the ${by(count, 'write', 'writes')} ${list(entries)}.`
+      : `${leader} replicates and confirms ${spellOut(count)} writes, from ${entries[0]} to ${entries.at(-1)}.`,
   haveAll: (tally: Tally) =>
     tally.total === 1
       ? ''
       : `${tally.have === tally.total ? capitalize(all(tally)) : some(tally)} ${by(tally.have, 'has', 'have')} them.`,
   mayTakeEffect: 'They may still take effect.',
 
+  overwritesEntry: ({ leader, index, term, servers, wasOnMajority }: OverwriteText) =>
+    `${leader} overwrites entry ${index} of term ${term} on ${servers}${wasOnMajority ? ', although a majority stored it' : ''}.`,
   whyOverwritten: (leader: string, { isUncommitted }: { isUncommitted: boolean }) =>
     isUncommitted
       ? `${leader} does not have that entry, and no leader had committed it.`
@@ -402,12 +411,17 @@ const zh: PostWords = {
     };
     return z`${requestsZh(what)} ${each}${outcomes[answer]}。`;
   },
+  replicates: (leader, what) =>
+    what.count <= MAX_LISTED
+      ? z`${leader} 把 ${what.entries.join('、')} 复制给 Follower，随后确认写入。`
+      : z`${leader} 复制并确认了${requestsZh(what)}。`,
   haveAll: (tally) =>
     tally.total === 1
       ? ''
       : `${totalZh(tally)}${tally.have === tally.total ? '都' : `中有 ${tally.have} 个`}保存了这些条目。`,
   mayTakeEffect: '它们之后仍有可能生效。',
 
+  overwritesEntry: overwritten.zh,
   whyOverwritten: (leader, { isUncommitted }) =>
     isUncommitted
       ? z`${leader} 的日志里没有这个条目，此前也没有 Leader 提交过它。`

@@ -31,7 +31,7 @@ test('a candidate that is refused for its term has learned of a later one', asyn
 
 test('writes with the same fate share a caption', async () => {
   expect(having(await textsOf({ servers: 3, lines: SNAPSHOT }), /write/i)).toEqual([
-    'Four writes, from x = 1 to x = 4, are confirmed. 2 of 3 servers have them.',
+    'S2 replicates and confirms four writes, from x = 1 to x = 4. 2 of 3 servers have them.',
   ]);
 });
 
@@ -40,7 +40,7 @@ test('a series ends where the fate changes, and failed requests are told', async
     lines: 'write; play 50; write; play 50; crash 2; write; write; play 600; read; play 50; read; play 50',
   });
   expect(having(texts, /write|read/i).join('|')).toMatch(
-    /^The writes x = 1 and x = 2 are confirmed.*\|The writes x = 3 and x = 4 are refused.*\|Two reads of x return 2\.[^|]*$/,
+    /^S2 replicates and confirms the writes x = 1 and x = 2.*\|The writes x = 3 and x = 4 are refused.*\|Two reads of x return 2\.[^|]*$/,
   );
 });
 
@@ -72,7 +72,7 @@ test('a change of membership is told by its stages, and a lasting state once', a
       "Joint consensus begins. Every decision now needs a majority of the old voters (S2, S3 and S4) and a majority of the new ones (S2, S4, S5 and S6).",
       "The new configuration is committed, which ends joint consensus: S5 and S6 replace S3. A commit now needs 3 of 4 voters.",
       "S3 does not know that it was removed. It gets no more heartbeats, so it asks for votes.",
-      "The write x = 5 is confirmed. All four voters have a copy.",
+      "S2 replicates and confirms the write x = 5. All four voters have a copy.",
       "S2 still leads in term 1, and all four voters now have the same log.",
     ]
   `);
@@ -142,7 +142,7 @@ test('the leader sends a withheld entry again before it is confirmed', async () 
   const run = await stage({ lines: 'write; replicate 3; play 300' });
   const captions = await captionsOf(run);
   expect(captions.map(({ text }) => text).join('|')).toMatch(
-    /too few to commit it\.\|S2 sends entry 2 again[^|]*\|The write x = 1 is confirmed/,
+    /too few to commit it\.\|S2 sends entry 2 again[^|]*\|S2 replicates and confirms the write x = 1/,
   );
   run.seek(captions.find(({ text }) => text.includes('again'))?.step ?? 0);
   expect(run.messages().filter(({ data }) => data.entries > 0)).not.toEqual([]);

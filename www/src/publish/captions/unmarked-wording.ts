@@ -1,0 +1,15 @@
+// Before 0.1.10, an address did not mark its generated captions, so only their wording tells them from typed ones.
+
+import { overwritten } from '../../narration/phrases/logs.js';
+import type { Language } from '../../util/language.js';
+import { POST_WORDS, type PostWords } from './post-strings.js';
+
+/** The sentences of a post, with those that have been reworded as such an address has them. */
+export function unmarkedWording(language: Language): PostWords {
+  const words = POST_WORDS[language];
+  return {
+    ...words,
+    replicates: (_, writes) => words.answered(writes, 'confirmed', null),
+    overwritesEntry: overwritten[language],
+  };
+}
