@@ -73,7 +73,7 @@ test.for(['', 'allow'])('at the opening Play is the one filled button, and then 
   await expect.poll(() => button('Play').boundingBox()).toEqual(place);
 });
 
-test('Next plays to its caption while the last one stays, and a second press jumps', async () => {
+test('Next plays to its caption while scripts still read the last one, and a second press jumps', async () => {
   const { figure, button, caption } = await open('start="2"', STORY, { reducedMotion: 'no-preference' });
   const press = (times: number) =>
     button('Next').evaluate((next: HTMLElement, times) => {
@@ -81,12 +81,12 @@ test('Next plays to its caption while the last one stays, and a second press jum
       const root = next.getRootNode() as ShadowRoot;
       const { playing } = root.host as Figure;
       (root.host as Figure).refresh();
-      return { playing, muted: root.querySelector('.caption.outdated')?.textContent };
+      return { playing, behindComing: root.querySelector('.caption.coming')?.textContent };
     }, times);
-  await expect(press(1)).resolves.toEqual({ playing: true, muted: CAPTIONS[1] });
+  await expect(press(1)).resolves.toEqual({ playing: true, behindComing: CAPTIONS[1] });
   await expect.poll(() => figure.evaluate((node: Figure) => node.playing)).toBe(false);
   await expect.poll(caption).toBe(CAPTIONS[2]);
-  await expect(press(2)).resolves.toEqual({ playing: false, muted: undefined });
+  await expect(press(2)).resolves.toEqual({ playing: false, behindComing: undefined });
   const moments = await figure.evaluate((node: Figure) => node.moments);
   await expect.poll(() => position(figure)).toMatchObject({ step: moments[3]?.step });
 });

@@ -78,9 +78,9 @@ function largestBuiltIn(): string {
 }
 
 test.for([
-  ['figure-8', 'en', 136_600],
-  ['first-election', 'zh', 135_800],
-  ['the largest built-in', 'zh', 138_700],
+  ['figure-8', 'en', 138_200],
+  ['first-election', 'zh', 137_400],
+  ['the largest built-in', 'zh', 140_300],
 ] as const)(
   'a recorded figure of %s in %s is ready after at most %i bytes',
   { tags: 'quick' },
@@ -98,15 +98,15 @@ test.for(['scenario="figure-7"', 'scenario="transfer-leadership" variant="crash"
   'a figure with %s downloads only its own large recording',
   async (attributes) => {
     const { page, hasWasm } = await open(`${attributes} recorded lang="zh" ${SHOW}`);
-    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(140_500);
+    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(142_100);
     await expect.poll(hasWasm).toBe(false);
   },
 );
 
 // Of these two, only figure-8 has captions that point at drawings.
 test.for([
-  ['compaction', 134_900],
-  ['figure-8', 147_000],
+  ['compaction', 136_500],
+  ['figure-8', 148_600],
 ] as const)(
   'after all its captions, %s has downloaded at most %i bytes',
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { durationOf, gifFrameMs, openingOf, placesOf } from './timing.js';
+import { durationOf, gifFrameMs, leadMsAt, openingOf, placesOf } from './timing.js';
 
 const knot = (at: number) => ({ at, step: at, timeMs: at });
 const story = (end: number, ...stops: number[]) => ({ knots: [0, end].map(knot), stops: stops.map(knot) }) as never;
@@ -32,4 +32,13 @@ test('a frame stays until all its new captions can be read', () => {
   const place = { at: 0, minMs: 40 };
   const text = 'S1 reaches only S2, so it cannot commit.';
   expect([[], [text], [text, text]].map((texts) => durationOf(place, texts, 40))).toEqual([40, 3_280, 6_520]);
+});
+
+test('the coming caption takes at most a quarter of a rest and half of the action before it, and none of the last rest', () => {
+  const leads = [0, 20, 420, 500].map((at) => leadMsAt(story(600, 0, 20, 420, 500), at, 2_100, 0.04, 50));
+  expect(leads).toEqual([0, 250, 500, 0]);
+});
+
+test("a GIF's limit counts the frames with a coming caption", () => {
+  expect([story(596), story(596, 0, 200, 400)].map((one) => gifFrameMs(one, 0.04))).toEqual([50, 60]);
 });

@@ -1,7 +1,7 @@
 // Which places of a story become frames, and how long each is shown.
 
 import { endOf, placeOf, type Story } from '../../../src/model/figure/story.js';
-import { readingMs } from '../../../src/state/story/story-player.js';
+import { leadAt, readingMs } from '../../../src/state/story/story-player.js';
 
 export const VIDEO_FRAME_MS = 40;
 /** A GIF's delays are multiples of 10 ms. */
@@ -42,7 +42,9 @@ export function openingOf(story: Story): Place[] {
 
 /** The shortest frame interval that keeps a GIF within the frame limit, or else the longest that still looks like motion. */
 export function gifFrameMs(story: Story, speed: number): number {
-  const fits = (frameMs: number) => openingOf(story).length + placesOf(story, speed, frameMs).length <= GIF_MAX_FRAMES;
+  // A stop may have a second frame, with the coming caption.
+  const stills = openingOf(story).length + story.stops.length;
+  const fits = (frameMs: number) => stills + placesOf(story, speed, frameMs).length <= GIF_MAX_FRAMES;
   return GIF_FRAME_MS.find(fits) ?? Math.max(...GIF_FRAME_MS);
 }
 
@@ -50,4 +52,10 @@ export function gifFrameMs(story: Story, speed: number): number {
 export function durationOf({ minMs }: Place, newTexts: string[], frameMs: number): number {
   const reading = newTexts.reduce((sum, text) => sum + readingMs(text) * READING_FACTOR, 0);
   return Math.ceil(Math.max(minMs, reading) / frameMs) * frameMs;
+}
+
+/** For how much of the `restMs` at a stop the coming caption is already shown, in whole frame intervals. */
+export function leadMsAt(story: Story, at: number, restMs: number, speed: number, frameMs: number): number {
+  const hasNext = story.stops.some((stop) => stop.at > at);
+  return hasNext ? Math.floor(leadAt(story, at, restMs * speed) / speed / frameMs) * frameMs : 0;
 }

@@ -71,7 +71,7 @@ export async function renderPoster(views: FigureViews): Promise<string> {
 /** Pictures captions without the marks on their names and commands. Those cut a line into pieces, which would overlap in another font. */
 function inWholeLines(text: Element): Picture | null {
   const captions = new Set(
-    [...text.querySelectorAll('[data-mention], .unbroken')].flatMap((mark) => mark.closest('p') ?? []),
+    [...text.querySelectorAll('[data-mention], .unbroken')].flatMap((mark) => mark.closest('p:not(.coming)') ?? []),
   );
   const saved = [...captions].map((caption) => ({ caption, nodes: [...caption.childNodes] }));
   for (const caption of captions) {
@@ -83,6 +83,17 @@ function inWholeLines(text: Element): Picture | null {
     return pictured(text);
   } finally {
     for (const { caption, nodes } of saved) caption.replaceChildren(...nodes);
+  }
+}
+
+/** On the page, a coming caption is generated content. A picture is taken from text nodes, so it gets them for the moment. */
+function withComingText(area: Element, pictureText: typeof pictured): Picture | null {
+  const parts = area.querySelectorAll<HTMLElement>('.coming [data-text]');
+  for (const part of parts) part.textContent = part.dataset.text ?? '';
+  try {
+    return pictureText(area);
+  } finally {
+    for (const part of parts) part.replaceChildren();
   }
 }
 
@@ -116,7 +127,7 @@ export async function captureDrawing(
   for (const text of figure.querySelectorAll(
     '.figure-title, .run-status, .captions-slot:not(:has(.authored)), .authored',
   ))
-    add(pictureText(text), text);
+    add(withComingText(text, pictureText), text);
   return { width: origin.width / scale, height: origin.height / scale, background: readPalette(figure).surface, marks };
 }
 

@@ -66,3 +66,36 @@ test('a place on the axis shows the same state from either side', async () => {
   };
   expect(places.toReversed().map(visit).toReversed()).toEqual(places.map(visit));
 });
+
+test('playback is under way between captions, and at the end of a rest', async () => {
+  const { story, player } = await played();
+  const { at } = story.stops[0] ?? expect.unreachable();
+  player.cue();
+  expect(player.isUnderWay).toBe(true);
+  while (player.timeMs < at) player.advanceTo(at, 32);
+  const duringRest = Array.from({ length: 5 }, () => {
+    const { isUnderWay } = player;
+    player.advanceTo(at + 1, 32);
+    return isUnderWay;
+  });
+  expect(duringRest).toEqual([false, false, false, false, true]);
+  expect(player.timeMs).toBe(at);
+});
+
+test('playback that has reached its goal is not under way', async () => {
+  const { story, player } = await played();
+  const { at } = story.stops[0] ?? expect.unreachable();
+  player.cue();
+  player.goal = at;
+  while (player.timeMs < at) player.advanceTo(at, 32);
+  expect(player.isUnderWay).toBe(false);
+});
+
+test.for(['show', 'cue', 'stepOnce'] as const)('%s ends a hold', async (method) => {
+  const { player } = await played();
+  player.show(1);
+  player.hold();
+  expect(player.isHeld).toBe(true);
+  player[method](1);
+  expect(player.isHeld).toBe(false);
+});

@@ -7,6 +7,7 @@ import { drawIcon } from '../icons.js';
 import { isInPost } from '../in-post.js';
 import type { PanelContext } from '../panel.js';
 import { dispatch } from '../view.js';
+import { comingCaption } from './coming-caption.js';
 
 /** Next takes at most this long to play to its caption. */
 const NEXT_MS = 2_000;
@@ -21,6 +22,8 @@ interface Progress {
   /** What the last button does. `start` leaves the preview, and `rejoin` discards the reader's moves. */
   action: 'start' | 'next' | 'again' | 'rejoin';
   previous: Moment | undefined;
+  /** The caption on the screen, if the run has not reached it yet. */
+  coming: Moment | null;
 }
 
 /** `null` if the figure has no Back and Next. */
@@ -33,7 +36,9 @@ function readProgress(context: PanelContext<CoreStrings>): Progress | null {
   const reached = stops.filter((stop) => hasReached(header, stop)).length;
   const isPreview = reached > 1 && !storyPlayer?.hasBegun && story?.rest?.step === header.step;
   const action = !story || moves?.count ? 'rejoin' : isPreview ? 'start' : reached < stops.length ? 'next' : 'again';
-  return { stops, reached, action, previous: stops.findLast((stop) => !hasReached(stop, header)) };
+  const coming = comingCaption(context);
+  const previous = coming ? stops[reached - 1] : stops.findLast((stop) => !hasReached(stop, header));
+  return { stops, reached, action, previous, coming };
 }
 
 /** Whether the reader has captions left, so that an invitation to make a move would lead out of the story. */
@@ -71,12 +76,13 @@ export function createStepper(context: PanelContext<CoreStrings>): () => Stepper
   return () => {
     const progress = readProgress(context);
     if (!progress) return null;
-    const { stops, reached, action, previous } = progress;
+    const { stops, reached, action, previous, coming } = progress;
     const current = action === 'start' ? undefined : stops[reached - 1];
     if (action !== 'rejoin') interrupted = current;
     const label = action === 'next' && !current ? 'start' : action;
+    const shown = coming ?? current;
     // Posts name captions by their published numbers, so a figure that starts at the third begins with "3 of 9".
-    const place = current ? t.figure.count(current.number, stops.at(-1)?.number ?? 0) : t.figure.steps(stops.length);
+    const place = shown ? t.figure.count(shown.number, stops.at(-1)?.number ?? 0) : t.figure.steps(stops.length);
     const view = html`<div class="stepper" data-action=${label}>
       <button type="button" class="icon-button" data-do="previous" title=${t.figure.previous} aria-label=${t.figure.previous} aria-disabled=${!previous} @click=${back}>${drawIcon('M10 3 5 8l5 5', false)}</button>
       <span>${place}</span>
