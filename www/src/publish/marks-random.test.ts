@@ -12,7 +12,8 @@ import { newestServer } from '../model/cluster/newest.js';
 import { parseHighlight } from '../model/figure/highlight.js';
 import { cellsOf } from '../model/logs/log-cells.js';
 import { firstConflicts } from '../panels/logs/log-conflicts.js';
-import { drawStep } from '../panels/rows/step.js';
+import { layOutStep } from '../panels/rows/layout/step.js';
+import { paintStep } from '../panels/rows/paint/step.js';
 import { voterFacts } from '../panels/stage/voters/facts.js';
 import { voterGroups } from '../panels/stage/voters/room.js';
 import { WORDS } from '../panels/stage/voters/words.js';
@@ -232,7 +233,7 @@ function checkPicture(trial: Trial, finder: QuorumFinder): void {
 /** The rows draw the entries that were checked for the logs, and their own facts agree with the engine. */
 function checkRows(trial: Trial): void {
   const { run, truth, off } = trial;
-  const step = drawStep({ run, t, story: null, highlight: [] }, { width: 4000, palette: LIGHT, measure });
+  const step = paintStep(layOutStep({ run, t, story: null, highlight: [] }, { width: 4000, palette: LIGHT, measure }));
   const edges = step.rows.flatMap(({ marks }) =>
     marks.flatMap((mark) => (mark.kind === 'path' && mark.dash[0] === 3 ? mark.stroke : [])),
   );
@@ -260,7 +261,11 @@ function checkRows(trial: Trial): void {
   const cuts = order
     .slice(1)
     .filter((_, i) => order.slice(0, i + 1).every((a) => order.slice(i + 1).every((b) => run.frame().cut(a, b))));
-  assert.equal(step.back.filter((mark) => mark.kind === 'path' && mark.dash[0] === 5).length, cuts.length, 'walls');
+  assert.equal(
+    step.background.filter((mark) => mark.kind === 'path' && mark.dash[0] === 5).length,
+    cuts.length,
+    'walls',
+  );
 }
 
 async function checkRun(seed: number, seen: Set<string>, off?: RuleName): Promise<void> {

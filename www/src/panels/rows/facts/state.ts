@@ -1,0 +1,26 @@
+// Chooses the keys of the applied state that the rows show.
+
+import { unique } from '../lists.js';
+import type { Facts, ServerFacts } from './facts.js';
+
+const MAX_KEYS_IN_ROW = 2;
+
+/** The keys on which servers disagree at this step, the latest first. */
+export const disputedKeys = ({ keys, servers }: Facts): string[] =>
+  unique([...keys, ...servers.flatMap(({ state }) => [...state.keys()])]).filter((key) => isDisputed(key, servers));
+
+/** Those of the story's `stateKeys` that the rows show at this step. Keys that are disputed now are chosen first. */
+export function keysInRows({ servers }: Facts, stateKeys: string[]): string[] {
+  const disputed = stateKeys.filter((key) => isDisputed(key, servers));
+  const chosen = unique([...disputed, ...stateKeys]).slice(0, MAX_KEYS_IN_ROW);
+  return stateKeys.filter((key) => chosen.includes(key));
+}
+
+export const appliedValue = ({ state }: ServerFacts, key: string): string => state.get(key) || '""';
+
+const isDisputed = (key: string, servers: readonly ServerFacts[]): boolean =>
+  servers.some((a) => servers.some((b) => disagree(a, b, key)));
+
+/** A server that lacks a key only because it is behind does not disagree. */
+const disagree = (a: ServerFacts, b: ServerFacts, key: string): boolean =>
+  a.state.has(key) && a.state.get(key) !== b.state.get(key) && (b.state.has(key) || b.lastApplied >= a.lastApplied);

@@ -1,0 +1,66 @@
+// Shortens a row's notes, and breaks them into lines.
+
+import { reveals } from '../../../model/figure/highlight.js';
+import { abridged } from '../../../ui/graphics/abridge.js';
+import { wrapped } from '../../../ui/graphics/text.js';
+import type { Facts, ServerFacts } from '../facts/facts.js';
+import { type Note, notesOf, stateKeysOf } from '../facts/notes.js';
+import { appliedValue } from '../facts/state.js';
+import type { PlanInput } from './plan.js';
+import { FONT, type View } from './view.js';
+
+type TextView = Pick<View, 'measure' | 't'>;
+
+/** Between two notes on a line. */
+export const NOTE_GAP_PX = 10;
+/** The widest that an applied value or the column of notes gets. */
+export const MAX_NOTE_PX = 170;
+/** The most lines of notes in a row. */
+export const MAX_NOTE_LINES = 2;
+export const ELLIPSIS: Note = { text: '…', fill: 'muted' };
+
+/** A server's notes, and then its applied values. `statePrefix` stands before a value in place of its key. */
+export function rowNotes(
+  server: ServerFacts,
+  facts: Facts,
+  { content, view }: PlanInput,
+  statePrefix: string | undefined,
+): Note[] {
+  const keys = stateKeysOf(server, facts, content, view.t);
+  const fill = reveals(facts.highlight, 'state') ? 'accent' : 'ink';
+  const values = keys.map((key): Note => {
+    // Without this mark, the other keys would seem not to be applied.
+    const more = key === keys.at(-1) && server.state.size > keys.length ? ' …' : '';
+    const textOf = (one: ServerFacts) => (statePrefix ?? `${key} = `) + appliedValue(one, key);
+    const fits = (text: string) => view.measure(text + more, FONT.small) <= MAX_NOTE_PX;
+    const text = abridged(textOf(server), fits, facts.servers.map(textOf));
+    return { text: text.endsWith('…') ? text : text + more, fill, kind: 'state' };
+  });
+  return [...notesOf(server, facts, content, view.t), ...values];
+}
+
+export const widthOfNotes = (notes: Note[], { measure }: TextView): number =>
+  notes.reduce((px, { text }) => px + NOTE_GAP_PX + measure(text, FONT.small), notes.length > 0 ? -NOTE_GAP_PX : 0);
+
+/** Fills lines of `roomPx` with notes. If they need more than `maxLines`, "…" stands for the last notes. */
+export function flowNotes(notes: Note[], roomPx: number, view: TextView, maxLines = Infinity): Note[][] {
+  for (let count = notes.length; count >= 0; count--) {
+    const lines = fillLines(count < notes.length ? [...notes.slice(0, count), ELLIPSIS] : notes, roomPx, view);
+    if (lines.length <= maxLines) return lines;
+  }
+  return [];
+}
+
+function fillLines(notes: Note[], roomPx: number, view: TextView): Note[][] {
+  const lines: Note[][] = [];
+  for (const piece of notes.flatMap((note) => wrapNote(note, roomPx, FONT.small, view))) {
+    const line = lines.at(-1);
+    if (line && widthOfNotes([...line, piece], view) <= roomPx) line.push(piece);
+    else lines.push([piece]);
+  }
+  return lines;
+}
+
+/** A note as lines of at most `roomPx`. */
+export const wrapNote = (note: Note, roomPx: number, font: number, { measure }: TextView): Note[] =>
+  wrapped(note.text, font, roomPx, false, measure).map((text) => ({ ...note, text }));
