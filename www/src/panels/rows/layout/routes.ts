@@ -4,7 +4,7 @@
 // Cut and highlighted links run further inside.
 
 import type { Flight, PacketLook, Traffic, Transfer } from '../facts/traffic.js';
-import { groupsOf } from '../lists.js';
+import { groupsOf, range } from '../lists.js';
 import { type Gutter, type Point, type Rail, railOf } from './rail.js';
 
 export interface Routes {
@@ -34,6 +34,8 @@ const LINK = { depthPx: 9, insetPx: 9, clearancePx: 8 };
 const DEPTH = { minPx: 10, minBesideLinksPx: 19, maxPx: 46, marginPx: 9 };
 /** How far a packet rests from its peer, and from the packet before it. */
 const PACKET_SPACING_PX = 13;
+/** Two packets that are closer than this cover each other's signs. */
+const MIN_PACKET_DISTANCE_PX = 10;
 /** A moving packet stays this far from the ends of its rail. */
 const END_MARGIN_PX = 3;
 
@@ -65,11 +67,15 @@ function depthOf(hub: number, hubs: number[], { px, rows }: Gutter, hasLinks: bo
   return outer - ((outer - inner) * neighbours.indexOf(hub)) / Math.max(1, neighbours.length - 1);
 }
 
-/** The packets between a hub and one peer queue up at the peer, where the rail is theirs alone. */
+/** The packets between a hub and one peer queue up at the peer. Each skips the places that other packets have taken. */
 function placePackets(flights: RoutedFlight[], clearancePx: number): Packet[] {
+  const taken: Point[] = [];
   return groupsOf(flights, (flight) => `${flight.hub} ${peerOf(flight)}`).flatMap((branch) =>
     queueOf(branch).map((flight, place) => {
-      const restAt = restingDistance(flight, place, clearancePx);
+      const places = range(place, place + taken.length).map((one) => restingDistance(flight, one, clearancePx));
+      const isFree = (distance: number) => !flight.look.sign || isClearOf(taken, flight.rail.at(distance));
+      const restAt = places.find(isFree) ?? restingDistance(flight, place, clearancePx);
+      if (flight.look.sign) taken.push(flight.rail.at(restAt));
       const [x, y] = flight.rail.at(currentDistance(flight, restAt));
       return { id: flight.id, look: flight.look, x, y };
     }),
@@ -94,6 +100,9 @@ function currentDistance({ progress, rail }: RoutedFlight, restAt: number): numb
   const fromHalfway = 2 * progress - 1;
   return restAt + fromHalfway * ((fromHalfway < 0 ? restAt : rail.length - restAt) - END_MARGIN_PX);
 }
+
+const isClearOf = (others: Point[], [x, y]: Point): boolean =>
+  others.every(([otherX, otherY]) => Math.hypot(x - otherX, y - otherY) >= MIN_PACKET_DISTANCE_PX);
 
 const peerOf = ({ from, to, hub }: Transfer): number => (hub === to ? from : to);
 
