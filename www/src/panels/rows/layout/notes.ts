@@ -17,6 +17,7 @@ export const NOTE_GAP_PX = 10;
 export const MAX_NOTE_PX = 170;
 /** The most lines of notes in a row. */
 export const MAX_NOTE_LINES = 2;
+const NUMBER = /-?\d+(?:[.,_]\d+)*/g;
 export const ELLIPSIS: Note = { text: '…', fill: 'muted' };
 
 /** A server's notes, and then its applied values. `statePrefix` stands before a value in place of its key. */
@@ -62,5 +63,24 @@ function fillLines(notes: Note[], roomPx: number, view: TextView): Note[][] {
 }
 
 /** A note as lines of at most `roomPx`. */
-export const wrapNote = (note: Note, roomPx: number, font: number, { measure }: TextView): Note[] =>
-  wrapped(note.text, font, roomPx, false, measure).map((text) => ({ ...note, text }));
+export const wrapNote = (note: Note, roomPx: number, font: number, view: TextView): Note[] =>
+  wrapText(note.text.replace(/[\t\n\r ]+/g, ' ').trim(), roomPx, font, view).map((text) => ({ ...note, text }));
+
+/** A number is never broken. It moves to the next line, and "…" stands for one that no line can hold. */
+function wrapText(text: string, roomPx: number, font: number, view: TextView): string[] {
+  const lines = wrapped(text, font, roomPx, false, view.measure);
+  const numbers = [...text.matchAll(NUMBER)].map(({ 0: digits, index }) => ({
+    start: index,
+    end: index + digits.length,
+  }));
+  let lineEnd = 0;
+  for (const line of lines) {
+    lineEnd = text.indexOf(line, lineEnd) + line.length;
+    const broken = numbers.find(({ start, end }) => start < lineEnd && lineEnd < end);
+    if (!broken) continue;
+    const { start, end } = broken;
+    const parts = start > 0 ? [text.slice(0, start).trim(), text.slice(start)] : [ELLIPSIS.text + text.slice(end)];
+    return parts.flatMap((part) => wrapText(part, roomPx, font, view));
+  }
+  return lines;
+}
