@@ -11,6 +11,7 @@ export interface Routes {
   highlightedLinks: Rail[];
   cuts: { rail: Rail; isOneWay: boolean }[];
   votes: Rail[];
+  preVotes: Rail[];
   flights: RoutedFlight[];
   losses: { rail: Rail; cross: Point }[];
   packets: Packet[];
@@ -43,11 +44,13 @@ export function routeTraffic(traffic: Traffic, gutter: Gutter): Routes {
   const hasLinks = traffic.cuts.length + traffic.highlightedLinks.length > 0;
   const clearancePx = hasLinks ? LINK.clearancePx : 0;
   const route = (transfer: Transfer) => railOf(gutter, transfer, depthOf(transfer.hub, traffic.hubs, gutter, hasLinks));
+  const routeVotes = (votes: Transfer[]) => votes.map(route).filter(({ endsAtWall }) => !endsAtWall);
   const flights = traffic.flights.map((flight) => ({ ...flight, rail: route(flight) }));
   return {
     highlightedLinks: traffic.highlightedLinks.map((link) => railOf(gutter, link, LINK.depthPx, LINK.insetPx)),
     cuts: traffic.cuts.map((cut) => ({ rail: railOf(gutter, cut, LINK.depthPx, LINK.insetPx), isOneWay: !cut.isBoth })),
-    votes: traffic.votes.map(route).filter(({ endsAtWall }) => !endsAtWall),
+    votes: routeVotes(traffic.votes.filter(({ isPreVote }) => !isPreVote)),
+    preVotes: routeVotes(traffic.votes.filter(({ isPreVote }) => isPreVote)),
     flights,
     losses: traffic.losses.map((loss) => {
       const rail = route(loss);

@@ -36,6 +36,7 @@ export function paintTraffic(canvas: Canvas, routes: Routes): void {
     if (isOneWay) canvas.arrowhead(x + TIP_PX.cut, y, { fill: 'danger' });
   }
   paintRails(canvas, routes.votes, 'candidate', RAIL_OPACITY.vote);
+  paintRails(canvas, routes.preVotes, 'precandidate', RAIL_OPACITY.vote);
   // Refusals lie below the other rails, so that a shared stretch is not red.
   const flights = routes.flights.toSorted((a, b) => Number(b.look.sign === 'no') - Number(a.look.sign === 'no'));
   for (const group of groupsOf(flights, ({ look }) => `${look.colour} ${!look.sign}`)) {
