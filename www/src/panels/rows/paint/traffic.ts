@@ -9,7 +9,8 @@ import { groupsOf } from '../lists.js';
 import type { Canvas } from './canvas.js';
 
 export const RAIL_STROKE_PX = 1.5;
-export const RAIL_OPACITY = { message: 0.9, vote: 0.5, routine: 0.16 };
+/** A rail is faint, and has no arrowhead, if its message is routine or its link is cut. */
+export const RAIL_OPACITY = { message: 0.9, vote: 0.5, faint: 0.16 };
 /** The cross at a wall stays visible on a faint rail. */
 const MIN_CROSS_OPACITY = 0.4;
 /** How far an arrowhead's tip reaches beyond its rail. */
@@ -39,10 +40,10 @@ export function paintTraffic(canvas: Canvas, routes: Routes): void {
   paintRails(canvas, routes.preVotes, 'precandidate', RAIL_OPACITY.vote);
   // Refusals lie below the other rails, so that a shared stretch is not red.
   const flights = routes.flights.toSorted((a, b) => Number(b.look.sign === 'no') - Number(a.look.sign === 'no'));
-  for (const group of groupsOf(flights, ({ look }) => `${look.colour} ${!look.sign}`)) {
-    const [{ look }] = group;
+  for (const group of groupsOf(flights, ({ look, isOnCutLink }) => `${look.colour} ${!look.sign} ${isOnCutLink}`)) {
+    const [{ look, isOnCutLink }] = group;
     const rails = group.map(({ rail }) => rail);
-    paintRails(canvas, rails, look.colour, look.sign ? RAIL_OPACITY.message : RAIL_OPACITY.routine);
+    paintRails(canvas, rails, look.colour, look.sign && !isOnCutLink ? RAIL_OPACITY.message : RAIL_OPACITY.faint);
   }
   for (const { rail, cross } of routes.losses) {
     canvas.path(rail.d, { stroke: 'line-strong', strokeOpacity: 0.5 });
@@ -70,7 +71,7 @@ function paintRails(canvas: Canvas, rails: Rail[], colour: Colour, opacity: numb
   for (const [{ at, length, endsAtWall }] of groupsOf(distinct, (rail) => String(rail.at(rail.length)))) {
     const [x, y] = at(length);
     if (endsAtWall) canvas.cross(x, y, Math.max(MIN_CROSS_OPACITY, opacity));
-    else if (opacity > RAIL_OPACITY.routine)
+    else if (opacity > RAIL_OPACITY.faint)
       canvas.arrowhead(x + TIP_PX.message, y, { fill: colour, fillOpacity: opacity });
   }
 }
