@@ -59,17 +59,20 @@ function placeStacked(plan: Plan, server: ServerFacts, notes: Note[]): NoteLine[
     maxLines: fit.noteLines,
   };
   const fitsBesideLabel = (some: Note[]) => widthOfNotes(some, view) <= besideLabelPx;
-  if (fit.noteLines > 0 && !fitsBesideLabel(notes)) return fillBox(plan, notes, belowLog);
-  if (besideLabelPx <= MIN_ROOM_PX) return [];
   const labelled = withStateLabel(plan, notes);
+  if (fit.noteLines > 0 && !fitsBesideLabel(labelled)) {
+    if (flowNotes(labelled, belowLog.px, view).length <= fit.noteLines) return fillBox(plan, labelled, belowLog);
+    if (!fitsBesideLabel(notes)) return fillBox(plan, notes, belowLog);
+  }
+  if (besideLabelPx <= MIN_ROOM_PX) return [];
   const [line = []] = flowNotes(fitsBesideLabel(labelled) ? labelled : notes, besideLabelPx, view, 1);
   return [{ notes: line, x: right - widthOfNotes(line, view), y: roleYOf(plan) }];
 }
 
 /** A stacked row has no heading above its applied values, so the first one says what it is. */
 function withStateLabel({ view, fit }: Plan, notes: Note[]): Note[] {
-  const [first] = notes;
-  if (first?.kind !== 'state' || fit.statePrefix) return notes;
+  if (fit.statePrefix) return notes;
+  const first = notes.find(({ kind }) => kind === 'state');
   return notes.map((note) => (note === first ? { ...note, text: `${wordsOf(view.t).applied}: ${note.text}` } : note));
 }
 
