@@ -6,6 +6,7 @@ import { wrapped } from '../../../ui/graphics/text.js';
 import type { Facts, ServerFacts } from '../facts/facts.js';
 import { type Note, notesOf, stateKeysOf } from '../facts/notes.js';
 import { appliedValue } from '../facts/state.js';
+import { wordsOf } from '../words.js';
 import type { PlanInput } from './plan.js';
 import { FONT, type View } from './view.js';
 
@@ -43,13 +44,25 @@ export function rowNotes(
 export const widthOfNotes = (notes: Note[], { measure }: TextView): number =>
   notes.reduce((px, { text }) => px + NOTE_GAP_PX + measure(text, FONT.small), notes.length > 0 ? -NOTE_GAP_PX : 0);
 
-/** Fills lines of `roomPx` with notes. If they need more than `maxLines`, "…" stands for the last notes. */
+/** Fills lines of `roomPx` with notes. If they need more than `maxLines`, a mark stands for the last notes. */
 export function flowNotes(notes: Note[], roomPx: number, view: TextView, maxLines = Infinity): Note[][] {
-  for (let count = notes.length; count >= 0; count--) {
-    const lines = fillLines(count < notes.length ? [...notes.slice(0, count), ELLIPSIS] : notes, roomPx, view);
-    if (lines.length <= maxLines) return lines;
-  }
+  for (let count = notes.length; count >= 0; count--)
+    for (const shortened of shortenings(notes, count, view)) {
+      const lines = fillLines(shortened, roomPx, view);
+      if (lines.length <= maxLines) return lines;
+    }
   return [];
+}
+
+/** The ways to show only the first `count` notes, the best first. */
+function shortenings(notes: Note[], count: number, { t }: TextView): Note[][] {
+  const [kept, omitted] = [notes.slice(0, count), notes.slice(count)];
+  const [next] = omitted;
+  if (!next) return [kept];
+  if (kept.at(-1)?.kind !== 'cut' || next.kind === 'cut') return [[...kept, ELLIPSIS]];
+  // After a list of servers, a bare "…" would suggest further cuts.
+  const text = next.kind === 'state' ? `${wordsOf(t).applied}: …` : wordsOf(t).moreNotes(omitted.length);
+  return [[...kept, { ...ELLIPSIS, text }], kept];
 }
 
 function fillLines(notes: Note[], roomPx: number, view: TextView): Note[][] {
