@@ -3,6 +3,7 @@
 import { box, type Mark, n, type PathMark, path, type TextMark, text } from '../../../ui/graphics/marks.js';
 import type { Colour } from '../../../ui/graphics/palette.js';
 import { FONT, type View } from '../layout/view.js';
+import { inTypedOrder } from '../words.js';
 import type { LegendKey } from './legend.js';
 
 /** Lighter colours are made by opacity, so that each mark follows one of the theme's colours. */
@@ -75,7 +76,8 @@ export class Canvas {
     { fill = 'muted', isBold, size = FONT.small, ...style }: TextStyle = {},
   ): number {
     const look = { ...style, size, fill: this.#view.palette[fill], weight: isBold ? '600' : '400' };
-    if (words) this.marks.push(text(words, x, y, { ...look, font: 'system-ui,sans-serif', baseline: 'central' }));
+    if (words)
+      this.marks.push(text(inTypedOrder(words), x, y, { ...look, font: 'system-ui,sans-serif', baseline: 'central' }));
     return this.#view.measure(words, size, isBold);
   }
 
