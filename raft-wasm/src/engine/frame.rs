@@ -1,6 +1,8 @@
 //! What is drawn every frame, as one flat array of numbers.
+//!
+//! `www/src/engine/frame.ts` has the same fields and codes as public types. Its test compares them with these.
 
-use raft_core::{Configuration, MessageKind, NodeId, ProgressState, Role, TransferBlock};
+use raft_core::{Configuration, MessageKind, Node, NodeId, Progress, ProgressState, Role, Rpc, TransferBlock};
 use raft_sim::{Envelope, InFlight, Server, Status, Time, Timeline, World};
 use serde::Serialize;
 use tsify::Tsify;
@@ -36,52 +38,6 @@ impl Default for FrameLayout {
     }
 }
 
-const HEADER: &[&str] = &[
-    "timeMs",
-    "step",
-    "headStep",
-    "endTimeMs",
-    "nextTimeMs",
-    "branch",
-    "servers",
-    "messages",
-    "events",
-    "violations",
-    "rulesOff",
-    "logVersion",
-    "clients",
-    "joint",
-    "losses",
-];
-const SERVER: &[&str] = &[
-    "id",
-    "status",
-    "role",
-    "term",
-    "votedFor",
-    "leader",
-    "commitIndex",
-    "lastApplied",
-    "lastIndex",
-    "lastTerm",
-    "lastIncludedIndex",
-    "durableIndex",
-    "timerKind",
-    "timerRemainingMs",
-    "timerTotalMs",
-    "clockRatePermille",
-    "pendingWrites",
-    "votesGranted",
-    "voters",
-    "member",
-    "takingSnapshot",
-    "transferTarget",
-];
-const PROGRESS: &[&str] = &["nextIndex", "matchIndex", "state", "inflight", "snapshotSent", "snapshotTotal"];
-const LINK: &[&str] = &["cut", "held", "flapping"];
-const MESSAGE: &[&str] =
-    &["id", "kind", "from", "to", "term", "sentMs", "arrivesMs", "success", "entries", "prevIndex", "commit"];
-
 /// The moment that a timeline looks at.
 pub(crate) fn encode(timeline: &Timeline) -> Vec<f64> {
     let world = timeline.world();
@@ -96,16 +52,18 @@ pub(crate) fn encode(timeline: &Timeline) -> Vec<f64> {
         push_server(&mut frame, timeline.shown(), server, world.configuration());
     }
     for (leader, peer) in pairs(world) {
-        push_progress(&mut frame, leader, peer);
+        match leader.node().and_then(|node| node.progress().iter().find(|progress| progress.id() == peer.id())) {
+            Some(progress) => push_progress(&mut frame, progress),
+            None => frame.extend([0.0; PROGRESS.len()]),
+        }
     }
     for (from, to) in pairs(world) {
-        let link = world.link(from.id(), to.id());
-        frame.extend([link.is_cut, link.held.is_some(), link.flap.is_some()].map(f64::from));
+        push_link(&mut frame, world, from.id(), to.id());
     }
     for message in messages {
         push_message(&mut frame, message);
     }
-    debug_assert_eq!(frame.len(), length, "every record has as many numbers as its layout has names");
+    debug_assert_eq!(frame.len(), length, "the frame has the records that its layout describes");
     frame
 }
 
@@ -113,129 +71,218 @@ fn pairs(world: &World) -> impl Iterator<Item = (&Server, &Server)> {
     world.servers().iter().flat_map(|a| world.servers().iter().map(move |b| (a, b)))
 }
 
-fn push_header(frame: &mut Vec<f64>, timeline: &Timeline, messages: usize) {
-    let (world, branch) = (timeline.world(), timeline.branch());
-    frame.extend([
-        timeline.shown().ms(),
-        world.steps().into(),
-        branch.head_step().into(),
-        branch.end_time().ms(),
-        timeline.next_time().map_or(-1.0, Time::ms),
-        timeline.current().0 as f64,
-        world.servers().len() as f64,
-        messages as f64,
-        world.events().into(),
-        world.violations().len() as f64,
-        world.rules().off().count() as f64,
-        world.log_version().into(),
-        world.operations().len() as f64,
-        f64::from(world.configuration().is_some_and(Configuration::is_joint)),
-        world.losses().into(),
-    ]);
-}
-
-fn push_server(frame: &mut Vec<f64>, now: Time, server: &Server, configuration: Option<&Configuration>) {
-    let status = match server.status() {
-        Status::Up => 0.0,
-        Status::Crashed => 1.0,
-        Status::Paused => 2.0,
-    };
-    let durable = server.durable();
-    let number = |id: Option<NodeId>| id.map_or(0.0, |id| id.0 as f64);
-    let log = server.node().map_or(&durable.log, |node| node.log());
-    let (timer_kind, remaining, total) = match (server.timer(), server.node()) {
-        (Some((at, total)), Some(node)) => {
-            (if node.role().is_leader() { 2.0 } else { 1.0 }, at.since(now).ms(), total.ms())
+/// Declares one kind of record from a list of `"name" => value`. `$names` becomes the list of the names, and `$push` a
+/// function that appends the values to a frame in the same order.
+macro_rules! record {
+    (
+        const $names:ident;
+        fn $push:ident($($parameter:ident: $type:ty),*) {
+            $(let $pattern:pat = $local:expr;)*
+            $($name:literal => $value:expr,)*
         }
-        _ => (0.0, 0.0, 0.0),
+    ) => {
+        const $names: &[&str] = &[$($name),*];
+
+        fn $push(frame: &mut Vec<f64>, $($parameter: $type),*) {
+            $(let $pattern = $local;)*
+            frame.extend([$($value),*]);
+        }
     };
-    let node = server.node();
-    let votes = node.map_or(0, |node| bits(node.votes().iter().filter(|(_, granted)| *granted).map(|(id, _)| *id)));
-    frame.extend([
-        server.id().0 as f64,
-        status,
-        node.map_or(0.0, |node| role(node.role())),
-        node.map_or(durable.hard_state.current_term, raft_core::Node::current_term).0 as f64,
-        number(node.map_or(durable.hard_state.voted_for, raft_core::Node::voted_for)),
-        number(node.and_then(raft_core::Node::leader)),
-        node.map_or(0.0, |node| node.commit_index().0 as f64),
-        node.map_or(0.0, |node| node.last_applied().0 as f64),
-        log.last_index().0 as f64,
-        log.last_term().0 as f64,
-        log.last_included_index().0 as f64,
-        server.durable_index().0 as f64,
-        timer_kind,
-        remaining,
-        total,
-        server.clock_rate_permille().into(),
-        server.waiting_writes() as f64,
-        f64::from(votes),
-        f64::from(bits(log.configuration().voters().iter().copied())),
-        configuration.map_or(0.0, |configuration| membership(configuration, server.id())),
-        f64::from(server.snapshot_begun().is_some()),
-        number(node.and_then(raft_core::Node::transfer_block).map(|block| match block {
-            TransferBlock::LogBehind { target, .. } | TransferBlock::NoElection { target, .. } => target,
-        })),
-    ]);
 }
 
-fn push_progress(frame: &mut Vec<f64>, leader: &Server, peer: &Server) {
-    let progress = leader.node().and_then(|node| node.progress().iter().find(|progress| progress.id() == peer.id()));
-    frame.extend(progress.map_or([0.0; 6], |progress| {
-        let state = match progress.state() {
-            ProgressState::Probe => 1.0,
-            ProgressState::Replicate => 2.0,
-            ProgressState::Snapshot => 3.0,
-        };
-        let (sent, total) = progress.snapshot_bytes().unwrap_or_default();
-        [
-            progress.next_index().0 as f64,
-            progress.match_index().0 as f64,
-            state,
-            progress.inflight() as f64,
-            sent as f64,
-            total as f64,
-        ]
-    }));
-}
-
-fn push_message(frame: &mut Vec<f64>, message: &InFlight) {
-    let envelope = Envelope::of(message.id, &message.message);
-    let commit = match &message.message.rpc {
-        raft_core::Rpc::AppendEntries(append) => append.leader_commit.0 as f64,
-        _ => 0.0,
-    };
-    frame.extend([
-        message.id.0.into(),
-        f64::from(envelope.kind as u8),
-        envelope.from.0 as f64,
-        envelope.to.0 as f64,
-        envelope.term.0 as f64,
-        message.sent_at.ms(),
-        message.arrives_at.map_or(-1.0, Time::ms),
-        envelope.success.map_or(-1.0, f64::from),
-        envelope.entries.into(),
-        envelope.index.0 as f64,
-        commit,
-    ]);
-}
-
-/// What a server is in the cluster: 1 a voter, 2 a voter of C_old, 4 a learner, or a sum of these; 0 no member.
-fn membership(configuration: &Configuration, id: NodeId) -> f64 {
-    let sets = [configuration.voters(), configuration.voters_outgoing(), configuration.learners()];
-    sets.iter().zip([1.0, 2.0, 4.0]).filter(|(ids, _)| ids.contains(&id)).fold(0.0, |sum, (_, bit)| sum + bit)
-}
-
-const fn role(role: Role) -> f64 {
-    match role {
-        Role::Follower => 0.0,
-        Role::PreCandidate => 1.0,
-        Role::Candidate => 2.0,
-        Role::Leader => 3.0,
+record! {
+    const HEADER;
+    fn push_header(timeline: &Timeline, messages: usize) {
+        let (world, branch) = (timeline.world(), timeline.branch());
+        "timeMs" => timeline.shown().ms(),
+        "step" => f64::from(world.steps()),
+        "headStep" => f64::from(branch.head_step()),
+        "endTimeMs" => branch.end_time().ms(),
+        "nextTimeMs" => timeline.next_time().map_or(ABSENT, Time::ms),
+        "branch" => timeline.current().0 as f64,
+        "servers" => world.servers().len() as f64,
+        "messages" => messages as f64,
+        "events" => f64::from(world.events()),
+        "violations" => world.violations().len() as f64,
+        "rulesOff" => world.rules().off().count() as f64,
+        "logVersion" => f64::from(world.log_version()),
+        "clients" => world.operations().len() as f64,
+        "joint" => f64::from(world.configuration().is_some_and(Configuration::is_joint)),
+        "losses" => f64::from(world.losses()),
     }
+}
+
+record! {
+    const SERVER;
+    fn push_server(now: Time, server: &Server, configuration: Option<&Configuration>) {
+        let (node, durable) = (server.node(), server.durable());
+        let log = node.map_or(&durable.log, Node::log);
+        let timer = Timer::of(server, now);
+        "id" => server.id().0 as f64,
+        "status" => status_code(server.status()),
+        "role" => role_code(node.map_or(Role::Follower, Node::role)),
+        "term" => node.map_or(durable.hard_state.current_term, Node::current_term).0 as f64,
+        "votedFor" => id_or_zero(node.map_or(durable.hard_state.voted_for, Node::voted_for)),
+        "leader" => id_or_zero(node.and_then(Node::leader)),
+        "commitIndex" => node.map_or(0.0, |node| node.commit_index().0 as f64),
+        "lastApplied" => node.map_or(0.0, |node| node.last_applied().0 as f64),
+        "lastIndex" => log.last_index().0 as f64,
+        "lastTerm" => log.last_term().0 as f64,
+        "lastIncludedIndex" => log.last_included_index().0 as f64,
+        "durableIndex" => server.durable_index().0 as f64,
+        "timerKind" => timer.kind,
+        "timerRemainingMs" => timer.remaining_ms,
+        "timerTotalMs" => timer.total_ms,
+        "clockRatePermille" => f64::from(server.clock_rate_permille()),
+        "pendingWrites" => server.waiting_writes() as f64,
+        "votesGranted" => f64::from(node.map_or(0, granted_votes)),
+        "voters" => f64::from(bits(log.configuration().voters().iter().copied())),
+        "member" => configuration.map_or(0.0, |configuration| member_bits(configuration, server.id())),
+        "takingSnapshot" => f64::from(server.snapshot_begun().is_some()),
+        "transferTarget" => id_or_zero(node.and_then(transfer_target)),
+    }
+}
+
+record! {
+    const PROGRESS;
+    fn push_progress(progress: &Progress) {
+        let (sent_bytes, total_bytes) = progress.snapshot_bytes().unwrap_or_default();
+        "nextIndex" => progress.next_index().0 as f64,
+        "matchIndex" => progress.match_index().0 as f64,
+        "state" => progress_code(progress.state()),
+        "inflight" => progress.inflight() as f64,
+        "snapshotSent" => sent_bytes as f64,
+        "snapshotTotal" => total_bytes as f64,
+    }
+}
+
+record! {
+    const LINK;
+    fn push_link(world: &World, from: NodeId, to: NodeId) {
+        let link = world.link(from, to);
+        "cut" => f64::from(link.is_cut),
+        "held" => f64::from(link.held.is_some()),
+        "flapping" => f64::from(link.flap.is_some()),
+    }
+}
+
+record! {
+    const MESSAGE;
+    fn push_message(message: &InFlight) {
+        let envelope = Envelope::of(message.id, &message.message);
+        "id" => f64::from(message.id.0),
+        "kind" => f64::from(envelope.kind as u8),
+        "from" => envelope.from.0 as f64,
+        "to" => envelope.to.0 as f64,
+        "term" => envelope.term.0 as f64,
+        "sentMs" => message.sent_at.ms(),
+        "arrivesMs" => message.arrives_at.map_or(ABSENT, Time::ms),
+        "success" => envelope.success.map_or(ABSENT, f64::from),
+        "entries" => f64::from(envelope.entries),
+        "prevIndex" => envelope.index.0 as f64,
+        "commit" => leader_commit(&message.message.rpc),
+    }
+}
+
+/// The timer of a server that fires next.
+struct Timer {
+    kind: f64,
+    remaining_ms: f64,
+    total_ms: f64,
+}
+
+impl Timer {
+    fn of(server: &Server, now: Time) -> Self {
+        let (Some((at, total)), Some(node)) = (server.timer(), server.node()) else {
+            return Self { kind: TIMER_NONE, remaining_ms: 0.0, total_ms: 0.0 };
+        };
+        let kind = if node.role().is_leader() { TIMER_HEARTBEAT } else { TIMER_ELECTION };
+        Self { kind, remaining_ms: at.since(now).ms(), total_ms: total.ms() }
+    }
+}
+
+const fn status_code(status: Status) -> f64 {
+    match status {
+        Status::Up => STATUS_UP,
+        Status::Crashed => STATUS_CRASHED,
+        Status::Paused => STATUS_PAUSED,
+    }
+}
+
+const fn role_code(role: Role) -> f64 {
+    match role {
+        Role::Follower => ROLE_FOLLOWER,
+        Role::PreCandidate => ROLE_PRE_CANDIDATE,
+        Role::Candidate => ROLE_CANDIDATE,
+        Role::Leader => ROLE_LEADER,
+    }
+}
+
+const fn progress_code(state: ProgressState) -> f64 {
+    match state {
+        ProgressState::Probe => PROGRESS_PROBE,
+        ProgressState::Replicate => PROGRESS_REPLICATE,
+        ProgressState::Snapshot => PROGRESS_SNAPSHOT,
+    }
+}
+
+/// What a server is in the cluster, as a sum of `MEMBER_` bits. It is 0 for a server that is no member.
+fn member_bits(configuration: &Configuration, id: NodeId) -> f64 {
+    let sets = [
+        (configuration.voters(), MEMBER_VOTER),
+        (configuration.voters_outgoing(), MEMBER_OUTGOING_VOTER),
+        (configuration.learners(), MEMBER_LEARNER),
+    ];
+    // `sum` would give -0 for no bits.
+    sets.iter().filter(|(ids, _)| ids.contains(&id)).fold(0.0, |sum, (_, bit)| sum + bit)
+}
+
+fn granted_votes(node: &Node) -> u32 {
+    bits(node.votes().iter().filter(|(_, granted)| *granted).map(|(id, _)| *id))
+}
+
+fn transfer_target(node: &Node) -> Option<NodeId> {
+    let (TransferBlock::LogBehind { target, .. } | TransferBlock::NoElection { target, .. }) = node.transfer_block()?;
+    Some(target)
+}
+
+fn leader_commit(rpc: &Rpc) -> f64 {
+    match rpc {
+        Rpc::AppendEntries(append) => append.leader_commit.0 as f64,
+        _ => 0.0,
+    }
+}
+
+fn id_or_zero(id: Option<NodeId>) -> f64 {
+    id.map_or(0.0, |id| id.0 as f64)
 }
 
 /// A set of servers; at most 25 of them fit a 32-bit number, which every JavaScript number holds.
 fn bits(ids: impl Iterator<Item = NodeId>) -> u32 {
     ids.fold(0, |bits, id| bits | 1 << (id.0 - 1))
 }
+
+/// Stands for a time or a result that does not exist, where 0 is a valid value.
+const ABSENT: f64 = -1.0;
+
+const STATUS_UP: f64 = 0.0;
+const STATUS_CRASHED: f64 = 1.0;
+const STATUS_PAUSED: f64 = 2.0;
+
+const ROLE_FOLLOWER: f64 = 0.0;
+const ROLE_PRE_CANDIDATE: f64 = 1.0;
+const ROLE_CANDIDATE: f64 = 2.0;
+const ROLE_LEADER: f64 = 3.0;
+
+const TIMER_NONE: f64 = 0.0;
+const TIMER_ELECTION: f64 = 1.0;
+const TIMER_HEARTBEAT: f64 = 2.0;
+
+const MEMBER_VOTER: f64 = 1.0;
+const MEMBER_OUTGOING_VOTER: f64 = 2.0;
+const MEMBER_LEARNER: f64 = 4.0;
+
+// A pair of servers without progress has 0 in every field.
+const PROGRESS_PROBE: f64 = 1.0;
+const PROGRESS_REPLICATE: f64 = 2.0;
+const PROGRESS_SNAPSHOT: f64 = 3.0;

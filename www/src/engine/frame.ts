@@ -1,7 +1,9 @@
 import type { FrameLayout } from '../generated/glue.js';
 import { RaftError } from './error.js';
 
-/** What is drawn every frame, decoded from one flat array into objects that are reused from frame to frame. */
+// What is drawn every frame, decoded from one flat array into objects that are reused from frame to frame.
+//
+// raft-wasm/src/engine/frame.rs writes the array. frame.test.ts compares these fields and codes with the engine's.
 
 const HEADER = [
   'timeMs',
@@ -63,7 +65,8 @@ const MESSAGE = [
 type Fields<N extends readonly string[]> = { -readonly [K in N[number]]: number };
 /**
  * The position of the run, and the numbers of its servers, messages in flight, events and so on. `nextTimeMs` is -1 when
- * nothing is scheduled. `logVersion` changes whenever a log does.
+ * nothing is scheduled. `logVersion` changes when entries are appended or truncated, and when a server crashes. Compaction does
+ * not change it: that shows in `FrameServer.lastIncludedIndex`.
  */
 export type FrameHeader = Fields<typeof HEADER>;
 /**
