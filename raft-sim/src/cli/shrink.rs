@@ -39,18 +39,16 @@ pub(super) struct Args {
 pub(super) fn run(args: &Args) -> CliResult {
     let &Args { style, seed, budget, .. } = args;
     let rates = args.trial.fault_rates()?;
-    let chaos = || Chaos::new(style, seed).with_fault_rates(&rates).guided(args.trial.guided);
+    let chaos = Chaos::new(style, seed).with_fault_rates(&rates).guided(args.trial.guided);
     output::check(args.out.as_deref())?;
-    // The seed may come from a sweep of an earlier release.
-    let failure = Trial::of(chaos(), &args.trial.without).failure().or_else(|| {
-        let failure = (Trial::of_version_4(chaos(), &args.trial.without).failure())
-            .or_else(|| Trial::of_version_3(chaos(), &args.trial.without).failure())
-            .or_else(|| Trial::of_version_2(chaos(), &args.trial.without).failure())?;
+    let (versions_back, failure) = Trial::of_each_version(&chaos, &args.trial.without)
+        .enumerate()
+        .find_map(|(versions_back, mut trial)| Some((versions_back, trial.failure()?)))
+        .ok_or_else(|| format!("nothing fails in {} seed {seed}", style.name()))?;
+    if versions_back > 0 {
         let version = failure.scenario().version;
         eprintln!("this seed fails only with the servers of scenario version {version}; the result has that version");
-        Some(failure)
-    });
-    let failure = failure.ok_or_else(|| format!("nothing fails in {} seed {seed}", style.name()))?;
+    }
     let before = failure.len();
     let mut shrinker = Shrinker::new(failure);
     let mut progress = Progress::new(None);

@@ -72,13 +72,9 @@ impl Shrinking {
         }
         let rules = rules(&without).map_err(thrown)?;
         let dials = FaultRates::parse(dials).map_err(|error| thrown(error.at("dials")))?;
-        let chaos = || Chaos::new(style, seed as u64).with_fault_rates(&dials).guided(guided);
-        let failure_of = |trial: Trial| if diagnose { trial.diagnosed() } else { trial }.failure();
-        // The seed may come from a sweep of an earlier release.
-        let failure = failure_of(Trial::of(chaos(), &rules))
-            .or_else(|| failure_of(Trial::of_version_4(chaos(), &rules)))
-            .or_else(|| failure_of(Trial::of_version_3(chaos(), &rules)))
-            .or_else(|| failure_of(Trial::of_version_2(chaos(), &rules)))
+        let chaos = Chaos::new(style, seed as u64).with_fault_rates(&dials).guided(guided);
+        let failure = Trial::of_each_version(&chaos, &rules)
+            .find_map(|trial| if diagnose { trial.diagnosed() } else { trial }.failure())
             .ok_or_else(|| thrown(reasons::trial_passes(style.name(), seed)))?;
         Ok(Self { actions_before: failure.len(), shrinker: Shrinker::new(failure) })
     }

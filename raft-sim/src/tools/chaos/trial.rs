@@ -14,6 +14,9 @@ use crate::scenario::script::{ScriptStep, Text};
 use crate::scenario::{Scenario, VERSION};
 use crate::world::raft::World;
 
+/// The oldest scenario version that a released sweep has used.
+const OLDEST_VERSION: u32 = 2;
+
 /// A chaos trial: one cluster under random faults, followed by recovery.
 pub struct Trial {
     run: RecordedRun,
@@ -60,6 +63,12 @@ impl Trial {
     /// The same with the servers of version 4 scenarios.
     pub fn of_version_4(chaos: Chaos, rules: &[RuleName]) -> Self {
         Self::of_version(4, chaos, rules)
+    }
+
+    /// The same with the servers of each scenario version, newest first. A seed may come from a sweep of an earlier
+    /// release, and fail only with the servers of that release.
+    pub fn of_each_version(chaos: &Chaos, rules: &[RuleName]) -> impl Iterator<Item = Self> {
+        (OLDEST_VERSION..=VERSION).rev().map(|version| Self::of_version(version, chaos.clone(), rules))
     }
 
     fn of_version(version: u32, chaos: Chaos, rules: &[RuleName]) -> Self {
