@@ -3,6 +3,7 @@
 
 import type { Action, ActOutcome as Applied, Simulation } from '../generated/glue.js';
 import type { IgnoreReason, LossReason, Refusal } from './catalog/types.js';
+import { ALL_EVENTS, lastEvents } from './last-events.js';
 import { serverId } from './references.js';
 import type { EventKind, EventView } from './views.js';
 import { englishRefusal } from './wording/events.js';
@@ -28,11 +29,10 @@ export interface ActOutcome extends Applied {
 /** Completes the outcome of the action that was applied last. */
 export function outcomeOf(simulation: Simulation, action: Action, applied: Applied): ActOutcome {
   /** The events of these kinds that the action produced, newest first. */
-  const produced = <K extends EventKind>(...kinds: K[]) =>
-    simulation.lastEvents(applied.firstEvent, ALL, ALL, 0, 0, 0, 0, kinds.join(' ')) as Extract<
-      EventView,
-      { kind: K }
-    >[];
+  const produced = <K extends EventKind>(...kinds: K[]) => {
+    const query = { since: applied.firstEvent, limit: ALL_EVENTS, kinds };
+    return lastEvents(simulation, query) as Extract<EventView, { kind: K }>[];
+  };
 
   const refused = (server: number | null, reason: Refusal): ActOutcome => {
     const leaderHint = server === null ? null : simulation.inspect(server).leader;
@@ -80,6 +80,5 @@ export function outcomeOf(simulation: Simulation, action: Action, applied: Appli
   }
 }
 
-const ALL = 0xffff_ffff;
 /** These refuse an earlier read, as a side effect of the action. */
 const ABORTED_READ: readonly Refusal['type'][] = ['leadershipLost', 'leaderChanged', 'readExpired'];
