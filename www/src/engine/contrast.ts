@@ -11,45 +11,65 @@ import type {
   Scenario,
 } from '../generated/workshop-glue.js';
 import * as is from './arguments.js';
-import { isErrorShape } from './error.js';
-import { errorFrom } from './failure.js';
-import { arriving, instantiateOrRefetch, type WasmSource, workshopModule } from './loading/module.js';
+import type { RecordedCall } from './error.js';
+import { Cursor, creationError, engineOf } from './loading/cursor.js';
+import { arriving, instantiate, instantiateOrRefetch, type WasmSource, workshopModule } from './loading/module.js';
+
+/** A new instance of the workshop module, and a way to get another one without waiting. */
+interface ModuleInstance {
+  glue: Glue;
+  another(): ModuleInstance;
+}
 
 /**
  * A cluster of a baseline design (one that is not Raft), with a timeline. It has the parts of `Cluster` that apply to it.
  *
- * Its engine is in the workshop module. It runs on the main thread, because its runs are short.
+ * Its engine is in the workshop module. It runs on the main thread, because its runs are short. After `dispose()` or a panic,
+ * its calls throw the same `RaftError` as those of `Cluster`. Other clusters are not affected, and `fresh()` still works.
  */
 export class ContrastCluster {
   readonly scenario: Scenario;
-  readonly #glue: Glue;
-  readonly #simulation: ContrastSimulation;
-  readonly #listeners = new Set<() => void>();
-  #view: ContrastView | null = null;
+  readonly #anotherInstance: ModuleInstance['another'];
+  readonly #cursor: Cursor<ContrastSimulation>;
+  readonly #reader: Cursor<ContrastSimulation>;
+  /** The latest view, and the cursor's version at which it was read. */
+  #cached: { view: ContrastView; version: number } | undefined;
   #isModified = false;
 
-  private constructor(glue: Glue, scenario: Scenario) {
+  private constructor({ glue, another }: ModuleInstance, scenario: Scenario) {
     const json = is.json(scenario, 'scenario');
-    this.#glue = glue;
-    this.#simulation = guard(() => glue.ContrastSimulation.fromScenario(json));
-    this.scenario = this.#simulation.scenario();
+    const creation: RecordedCall = ['fromScenario', json];
+    this.#anotherInstance = another;
+    try {
+      const simulation = glue.ContrastSimulation.fromScenario(json);
+      this.scenario = simulation.scenario();
+      const engine = engineOf(simulation, creation, this.scenario.cluster.seed ?? null);
+      this.#cursor = new Cursor(engine);
+      this.#reader = new Cursor(engine, { isReader: true });
+    } catch (error) {
+      throw creationError(error, creation);
+    }
   }
 
   static async fromScenario(scenario: Scenario, source: WasmSource = {}): Promise<ContrastCluster> {
-    return new ContrastCluster(await engine(source), scenario);
+    return new ContrastCluster(await loadModule(source), scenario);
   }
 
   /** A scenario, then its variants, each as a complete scenario with its own title. */
   static async variants(json: string, source: WasmSource = {}): Promise<Scenario[]> {
-    const { scenarioRuns } = await engine(source);
-    const runs = guard(() => scenarioRuns(json));
-    const { variants = [] } = JSON.parse(json) as Scenario;
-    return runs.map(({ scenario }, i) => ({ ...scenario, title: variants[i - 1]?.title ?? scenario.title }));
+    const { glue } = await loadModule(source);
+    try {
+      const runs = glue.scenarioRuns(json);
+      const { variants = [] } = JSON.parse(json) as Scenario;
+      return runs.map(({ scenario }, i) => ({ ...scenario, title: variants[i - 1]?.title ?? scenario.title }));
+    } catch (error) {
+      throw creationError(error, ['variants', json]);
+    }
   }
 
   /** A new cluster at the start of a scenario, by default the same one. */
   fresh(scenario = this.scenario): ContrastCluster {
-    return new ContrastCluster(this.#glue, scenario);
+    return new ContrastCluster(this.#anotherInstance(), scenario);
   }
 
   /** Whether `act` has changed the run, so that it may differ from its scenario. */
@@ -59,8 +79,11 @@ export class ContrastCluster {
 
   /** The current state. */
   view(): ContrastView {
-    this.#view ??= this.#simulation.view();
-    return this.#view;
+    return this.#cursor.look((s) => {
+      const { version } = this.#cursor;
+      if (this.#cached?.version !== version) this.#cached = { view: s.view(), version };
+      return this.#cached.view;
+    });
   }
 
   /**
@@ -68,22 +91,25 @@ export class ContrastCluster {
    * @internal
    */
   quorums(): QuorumsView {
-    return this.#simulation.quorums();
+    return this.#cursor.look((s) => s.quorums());
   }
 
   /** The events up to the current step, starting at index `since`. */
   events(since = 0, limit = 10_000): ContrastEventView[] {
-    return guard(() => this.#simulation.events(since, limit));
+    const [first, most] = [asNumber(since, 'since'), asNumber(limit, 'limit')];
+    return this.#cursor.look((s) => s.events(first, most));
   }
 
   /** The client operations as of the current step, starting at index `since`. */
   history(since = 0, limit = 10_000): OperationView[] {
-    return guard(() => this.#simulation.history(since, limit));
+    const [first, most] = [asNumber(since, 'since'), asNumber(limit, 'limit')];
+    return this.#cursor.look((s) => s.history(first, most));
   }
 
   /** The metrics of the run so far. This replays the run, so do not call it in every frame. */
   metrics(windowMs = 100): MetricsReport {
-    return guard(() => this.#simulation.metrics(windowMs));
+    const length = asNumber(windowMs, 'windowMs');
+    return this.#cursor.look((s) => s.metrics(length));
   }
 
   /**
@@ -91,12 +117,14 @@ export class ContrastCluster {
    * @internal
    */
   holds(condition: Condition): boolean {
-    return guard(() => this.#simulation.holds(condition));
+    const copy = asData(condition, 'condition');
+    return this.#cursor.look((s) => s.holds(copy));
   }
 
   /** The latest recorded step at or before a simulated time. */
   stepAt(timeMs: number): number {
-    return guard(() => this.#simulation.stepAt(timeMs));
+    const time = asNumber(timeMs, 'timeMs');
+    return this.#cursor.look((s) => s.stepAt(time));
   }
 
   /**
@@ -104,77 +132,79 @@ export class ContrastCluster {
    * @internal
    */
   readAt<T>(step: number, read: (state: ContrastState) => T): T {
-    const { branch } = this.view();
-    const simulation = this.#simulation;
-    simulation.swapCursors();
-    try {
-      guard(() => simulation.switchBranch(branch, step));
-      return guard(() => read(simulation));
-    } finally {
-      simulation.swapCursors();
-    }
+    this.#reader.moveTo(step, this.view().branch);
+    return this.#reader.look(read);
   }
 
   advanceTo(timeMs: number, maxSteps: number): number {
-    return this.#change(() => this.#simulation.advanceTo(timeMs, maxSteps));
+    return this.#cursor.advanceTo(asNumber(timeMs, 'timeMs'), asNumber(maxSteps, 'maxSteps'));
   }
 
   step(): boolean {
-    return this.#change(() => this.#simulation.step());
+    return this.#cursor.change('step', [], (s) => s.step());
   }
 
   seek(step: number): void {
-    this.#change(() => this.#simulation.seek(step));
+    const to = asNumber(step, 'step');
+    this.#cursor.change('seek', [to], (s) => s.seek(to));
   }
 
   seekTime(timeMs: number): void {
-    this.#change(() => this.#simulation.seekTime(timeMs));
+    const time = asNumber(timeMs, 'timeMs');
+    this.#cursor.change('seekTime', [time], (s) => s.seekTime(time));
   }
 
   /** Applies an action now. At a past step, this starts a new branch. */
   act(action: Action): void {
-    this.#change(() => {
-      this.#simulation.act(action);
+    const copy = asData(action, 'action');
+    this.#cursor.change('act', [copy], (s) => {
+      s.act(copy);
       this.#isModified = true;
     });
   }
 
   /** The run as JSON, for the workshop's consistency checkers and exports. */
   save(): string {
-    return guard(() => this.#simulation.save());
+    return this.#cursor.look((s) => s.save());
   }
 
   /** Calls `listener` after each call that may have changed the run. Returns a function that removes it. */
   onChange(listener: () => void): () => void {
-    this.#listeners.add(listener);
-    return () => void this.#listeners.delete(listener);
+    return this.#cursor.onChange(listener);
   }
 
+  /** Frees the engine's memory. A later call that needs the engine throws `RaftError` with code `disposed`. */
   dispose(): void {
-    this.#simulation.free();
-  }
-
-  #change<T>(call: () => T): T {
-    this.#view = null;
-    const result = guard(call);
-    for (const listener of this.#listeners) listener();
-    return result;
+    this.#cursor.dispose();
   }
 }
 
 /** What can be read of a baseline cluster at one step. */
 export type ContrastState = Pick<ContrastSimulation, 'view' | 'quorums' | 'events' | 'history' | 'save'>;
 
-async function engine(source: WasmSource): Promise<Glue> {
+async function loadModule(source: WasmSource): Promise<ModuleInstance> {
   const code = arriving(import('../generated/workshop-glue.js'));
-  const [{ createGlue }, module] = await Promise.all([code, workshopModule(source)]);
-  return (await instantiateOrRefetch(createGlue, module)).glue;
+  const [{ createGlue }, compiled] = await Promise.all([code, workshopModule(source)]);
+  const { glue, module } = await instantiateOrRefetch(createGlue, compiled);
+  const another = (): ModuleInstance => ({ glue: instantiate(createGlue, module), another });
+  return { glue, another };
 }
 
-function guard<T>(call: () => T): T {
+// These two convert an argument as the call into wasm would, so they accept more than the checks of `Cluster` do. They do it
+// before the call, where a failed conversion would be taken for a panic.
+
+function asNumber(value: number, path: string): number {
   try {
-    return call();
-  } catch (error) {
-    throw isErrorShape(error) ? errorFrom(error) : error;
+    return +value;
+  } catch {
+    return is.refuse(path, { type: 'number', min: 0, max: is.MAX_MS }, value);
+  }
+}
+
+function asData<T>(value: T, path: string): T {
+  try {
+    return JSON.parse(JSON.stringify(value) ?? 'null');
+  } catch {
+    return is.refuse(path, { type: 'json' }, value);
   }
 }
