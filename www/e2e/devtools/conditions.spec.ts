@@ -6,7 +6,7 @@ import { attachDebugger, breakpointRange, mappedRanges } from './debugger.js';
 
 const site = useSite();
 const tags = 'chromium';
-const SNAPSHOT = 'if peer.next_index >= self.first_retained_index()';
+const SNAPSHOT = 'if peer.next_index >= first_retained_index';
 const VOTE = 'if let Some(voted_for) = earlier_vote';
 const RUN = 'void raft.run(300)';
 

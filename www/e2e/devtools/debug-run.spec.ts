@@ -108,7 +108,7 @@ test('values are current in every frame, and cannot be assigned', { tags: 'chrom
     raft.step(134);
     await raft.debugRun();
   });
-  const remove = await breakAt('at(position) <= log.last_included_index()');
+  const remove = await breakAt('index <= self.log.last_included_index() ||');
   await breakAt('fn truncate_after(');
   let paused = await pauseAfter(() => page.evaluate(() => void setTimeout(raft.step)));
   await expect(scope(paused)).resolves.toHaveProperty('$entries.length', 2);

@@ -245,7 +245,7 @@ test('raft.source and raft.why name the line, or the simulator', async () => {
   cluster.runUntil({ type: 'leader' });
   const won = raft.last('becomeLeader') as { id: number };
   const place = raft.source(won) as { file: string; line: number };
-  expect(code(place)).toContain('answered(self, true)');
+  expect(code(place)).toContain('answered(true)');
   raft.why(won);
   expect(info.mock.lastCall?.[1]).toContain(`raft-core/src/node/election.rs:${place.line}`);
 
