@@ -38,7 +38,10 @@ export function withDebugger<T>(step: DebuggedStep, labels: readonly string[], r
     const labelled = (withAsyncStack<T>).bind(null, labels, run);
     return step.frames ? withRustGlobals(step.frames, labelled) : labelled();
   } finally {
-    step.engine.refreshing.value = 0;
+    step.engine.refreshing.value = 0; // The step's Rust code has ended.
+    // Stepping on does not return to Rust. To get back, resume (F8),
+    // and repeat your call in the console, or press "Debug this" again.
+    // Then press Step into (F11), not Step over, at `settle(node)`.
     current = null;
   }
 }

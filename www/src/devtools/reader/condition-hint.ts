@@ -13,7 +13,8 @@ const PROBED = /^(then|toJSON|splice|-?\d+)$/;
 const HINT = 'If a breakpoint’s condition never stopped, it was false, or it threw an error that Chrome hides.';
 const USUAL_CAUSES =
   'A field takes no (), as in `self.current_term`. An Option is compared with None, as in `self.voted_for != None`. ' +
-  'Ids, terms and indexes are plain numbers, as in `peer.id == 3` or `peer.next_index - 1`.';
+  'Ids, terms and indexes are plain numbers, as in `self.id == 3` or `self.commit_index - 1`. ' +
+  'A variable is null until its line has run, and so is `peer` until the function has looked up its follower.';
 const REMEDY = 'To try a condition, remove it from the breakpoint, and enter it in the console at the pause.';
 
 /** A member that `value` lacks. */
