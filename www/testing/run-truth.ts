@@ -22,6 +22,8 @@ export class RunTruth {
   readonly elections: { leader: number; term: number; step: number; servers: number[] }[] = [];
   /** By candidate: the votes that it has counted in its latest campaign. */
   readonly votes = new Map<number, number[]>();
+  /** By candidate: the configuration in which it began its latest campaign. */
+  readonly electorates = new Map<number, Members>();
   /** By leader and index: the voters that it knew to store the entry when it committed that. */
   readonly quorums = new Map<string, { servers: number[]; members: Members }>();
   /** For the servers from 1 on. */
@@ -71,7 +73,10 @@ export class RunTruth {
   #read({ kind, data, step }: EventView, id: number, logBefore: LogEntryView[], before?: ServerView): void {
     const [log, view] = [this.logs[id - 1] ?? [], this.views[id - 1] as ServerView];
     const term = view.currentTerm;
-    if (kind === 'becomeCandidate' || kind === 'becomePreCandidate') this.votes.set(id, []);
+    if (kind === 'becomeCandidate' || kind === 'becomePreCandidate') {
+      this.votes.set(id, []);
+      this.electorates.set(id, (before ?? view).configuration);
+    }
     if (kind === 'voteCounted' && data.granted) this.votes.get(id)?.push(data.voter);
     if (kind === 'becomeLeader')
       this.elections.push({ leader: id, term, step, servers: [...new Set(this.votes.get(id))].sort() });

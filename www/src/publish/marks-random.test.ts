@@ -11,8 +11,10 @@ import { readMembership } from '../model/cluster/membership.js';
 import { newestServer } from '../model/cluster/newest.js';
 import { parseHighlight } from '../model/figure/highlight.js';
 import { cellsOf } from '../model/logs/log-cells.js';
+import { LOSS_SHOWN_MS } from '../model/stage-facts.js';
 import { firstConflicts } from '../panels/logs/log-conflicts.js';
 import { layOutStep } from '../panels/rows/layout/step.js';
+import { paintMotion } from '../panels/rows/paint/motion.js';
 import { paintStep } from '../panels/rows/paint/step.js';
 import { voterFacts } from '../panels/stage/voters/facts.js';
 import { voterGroups } from '../panels/stage/voters/room.js';
@@ -20,6 +22,7 @@ import { WORDS } from '../panels/stage/voters/words.js';
 import { markersOf } from '../state/queries/marker-feed.js';
 import { QuorumFinder } from '../state/queries/quorum-finder.js';
 import { RunMonitor } from '../state/runs/run-monitor.js';
+import type { Mark } from '../ui/graphics/marks.js';
 import { measure } from '../ui/graphics/text.js';
 import { LogHistory } from '../ui/logs/log-history.js';
 import { readLogs } from '../ui/logs/read.js';
@@ -29,6 +32,8 @@ import { drawLogs } from './poster/logs/logs.js';
 import { drawRing } from './poster/ring/ring.js';
 
 const MOVES = 14;
+/** Between two moves, the rows are checked after this many steps. */
+const STEPS_PER_FRAME = 47;
 const SPAN = { first: 1, count: 40 };
 
 interface Trial {
@@ -268,6 +273,69 @@ function checkRows(trial: Trial): void {
   );
 }
 
+const textsIn = (marks: Mark[]): string[] => marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
+
+/** The counts of votes, the sides without a majority and the messages of one frame. Without a story, no frame is at a caption. */
+function checkRowsInMotion({ run, truth, off, seen }: Trial): void {
+  const scene = { run, t, story: null, highlight: parseHighlight('votes') };
+  const step = paintStep(layOutStep(scene, { width: 4000, palette: LIGHT, measure }));
+  const viewOf = (id: number) => truth.views[id - 1] as ServerView;
+  for (const { id, marks, server } of step.rows) {
+    const { role, status } = viewOf(id);
+    const electorate = truth.electorates.get(id);
+    if (!server || !electorate || role === 'follower' || status !== 'up' || off) continue;
+    const count = (set: readonly number[]) =>
+      `${set.filter((one) => truth.votes.get(id)?.includes(one)).length} of ${set.length}`;
+    const { voters, votersOutgoing } = electorate;
+    const noun = role === 'preCandidate' ? 'pre-votes' : 'votes';
+    const expected =
+      votersOutgoing.length > 0
+        ? [`old ${count(votersOutgoing)}`, `new ${count(voters)}`]
+        : [`${count(voters)} ${noun}`];
+    for (const text of expected)
+      assert(textsIn(marks).join(' ').includes(text), `S${id} has ${text}: ${textsIn(marks)}`);
+    seen.add(`count of ${noun}`);
+  }
+
+  const { sides } = step.layout.rows;
+  const wouldVote = (voter: number, candidate: number) => {
+    const [own, other] = [run.frame().servers[voter - 1], run.frame().servers[candidate - 1]] as [
+      FrameServer,
+      FrameServer,
+    ];
+    const isNewer = own.lastTerm === other.lastTerm ? own.lastIndex > other.lastIndex : own.lastTerm > other.lastTerm;
+    return !isNewer || off === 'electionRestriction';
+  };
+  const isMinority = sides.map((side) => {
+    const running = side.filter((id) => viewOf(id).status !== 'crashed');
+    const knowing = running.filter((id) => viewOf(id).configuration.voters.length > 0);
+    return !knowing.some((id) =>
+      isMajority(
+        viewOf(id).configuration,
+        running.filter((voter) => wouldVote(voter, id)),
+      ),
+    );
+  });
+  if (sides.length > 1 && off !== 'majority') {
+    const shades = step.background.filter(({ fill, fillOpacity }) => fill === LIGHT.muted && fillOpacity === 0.08);
+    assert.equal(shades.length, isMinority.filter(Boolean).length, 'shaded sides');
+    const arrows = (isMinority[0] ? '↑' : '') + (isMinority[1] ? '↓' : '');
+    const notes = textsIn(step.background).filter((text) => text.startsWith('no majority'));
+    if (sides.length === 2) assert.deepEqual(notes, arrows ? [`no majority ${arrows}`] : [], 'no majority');
+    if (notes.length > 0) seen.add('no majority');
+  }
+
+  const { packets, legend } = paintMotion(step);
+  const { header, messages } = run.frame();
+  const inFlight = messages.slice(0, header.messages).map(({ id }) => id);
+  for (const { id } of packets) assert(inFlight.includes(id), `message ${id} is in flight`);
+  if (packets.length > 0) seen.add('packet');
+  const hasLoss = run
+    .lastEvents({ kinds: ['lost'], limit: 1 })
+    .some(({ timeMs }) => timeMs > header.timeMs - LOSS_SHOWN_MS);
+  assert(hasLoss || !textsIn(legend).includes('message lost'), 'a message was lost');
+}
+
 async function checkRun(seed: number, seen: Set<string>, off?: RuleName): Promise<void> {
   const random = new Random(seed);
   const [isPaper, isSlow] = [seed % 3 > 0, seed % 5 === 0];
@@ -299,7 +367,11 @@ async function checkRun(seed: number, seen: Set<string>, off?: RuleName): Promis
     for (let move = 0; move <= MOVES; move++) {
       if (move > 0) randomMove(trial, random, isSlow).forEach(act);
       const untilMs = run.frame().header.timeMs + (move > 0 ? random.pick([10, 60, 350, 350]) : 350);
-      while (run.frame().header.timeMs < untilMs && run.step()) check();
+      for (let steps = 1; run.frame().header.timeMs < untilMs && run.step(); steps++) {
+        check();
+        if (steps % STEPS_PER_FRAME === 0) checkRowsInMotion(trial);
+      }
+      checkRowsInMotion(trial);
       checkRows(trial);
       if (move % 7 === 6) checkPicture(trial, finder);
     }
@@ -323,6 +395,7 @@ test('a sample of runs', async () => {
   // In 284 a server that is behind still has entries which the leader's snapshot covers.
   for (const seed of [1, 11, 21, 284]) await checkRun(seed, seen);
   expect([...seen]).toEqual(expect.arrayContaining(['quorum', 'became leader', 'old leader', 'superseded']));
+  expect([...seen]).toEqual(expect.arrayContaining(['count of votes', 'no majority', 'packet']));
 });
 
 const BATCHES = sized({ ci: 2, full: 15 });
