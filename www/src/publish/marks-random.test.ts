@@ -13,9 +13,10 @@ import { parseHighlight } from '../model/figure/highlight.js';
 import { cellsOf } from '../model/logs/log-cells.js';
 import { LOSS_SHOWN_MS } from '../model/stage-facts.js';
 import { firstConflicts } from '../panels/logs/log-conflicts.js';
+import type { Capsule } from '../panels/rows/layout/capsules.js';
 import { layOutStep } from '../panels/rows/layout/step.js';
 import { paintMotion } from '../panels/rows/paint/motion.js';
-import { paintStep } from '../panels/rows/paint/step.js';
+import { type PaintedStep, paintStep } from '../panels/rows/paint/step.js';
 import { voterFacts } from '../panels/stage/voters/facts.js';
 import { voterGroups } from '../panels/stage/voters/room.js';
 import { WORDS } from '../panels/stage/voters/words.js';
@@ -275,8 +276,29 @@ function checkRows(trial: Trial): void {
 
 const textsIn = (marks: Mark[]): string[] => marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
 
+/** A capsule names exactly what its messages carry, and stands at their receiver or at the wall before it. */
+function checkCapsule({ run, truth, seen }: Trial, { layout }: PaintedStep, capsule: Capsule): void {
+  const messages = run.messages().filter(({ id }) => capsule.messages.includes(id));
+  assert.equal(messages.length, capsule.messages.length, `${capsule.text} is in flight`);
+  const [cargo, receivers] = capsule.text.split(' to ');
+  if (receivers) assert.deepEqual(new Set(receivers.split(' ')), new Set(messages.map(({ to }) => `S${to}`)));
+  for (const { rpc, from, to } of messages) {
+    if (rpc.type === 'InstallSnapshot') assert.equal(cargo, `snapshot 1–${rpc.lastIncludedIndex}`);
+    else {
+      assert(rpc.type === 'AppendEntries', `${cargo} is a ${rpc.type}`);
+      const [first, last] = [rpc.prevLogIndex + 1, rpc.prevLogIndex + rpc.entries.length];
+      assert.equal(cargo, first === last ? `#${first}` : `#${first}–${last}`);
+    }
+    const isCut = run.frame().cut(from, to);
+    assert.equal(capsule.isBlocked, isCut || truth.views[to - 1]?.status === 'crashed', `${cargo} is blocked`);
+    if (!isCut) assert(Math.abs(capsule.y - layout.rows.yOf(to)) <= layout.rows.pitch / 2, `${cargo} is at S${to}`);
+    seen.add(capsule.isBlocked ? 'blocked capsule' : 'capsule');
+  }
+}
+
 /** The counts of votes, the sides without a majority and the messages of one frame. Without a story, no frame is at a caption. */
-function checkRowsInMotion({ run, truth, off, seen }: Trial): void {
+function checkRowsInMotion(trial: Trial): void {
+  const { run, truth, off, seen } = trial;
   const scene = { run, t, story: null, highlight: parseHighlight('votes') };
   const step = paintStep(layOutStep(scene, { width: 4000, palette: LIGHT, measure }));
   const viewOf = (id: number) => truth.views[id - 1] as ServerView;
@@ -325,7 +347,8 @@ function checkRowsInMotion({ run, truth, off, seen }: Trial): void {
     if (notes.length > 0) seen.add('no majority');
   }
 
-  const { packets, legend } = paintMotion(step);
+  const { packets, capsules, legend } = paintMotion(step);
+  for (const capsule of capsules) checkCapsule(trial, step, capsule);
   const { header, messages } = run.frame();
   const inFlight = messages.slice(0, header.messages).map(({ id }) => id);
   for (const { id } of packets) assert(inFlight.includes(id), `message ${id} is in flight`);
@@ -395,7 +418,7 @@ test('a sample of runs', async () => {
   // In 284 a server that is behind still has entries which the leader's snapshot covers.
   for (const seed of [1, 11, 21, 284]) await checkRun(seed, seen);
   expect([...seen]).toEqual(expect.arrayContaining(['quorum', 'became leader', 'old leader', 'superseded']));
-  expect([...seen]).toEqual(expect.arrayContaining(['count of votes', 'no majority', 'packet']));
+  expect([...seen]).toEqual(expect.arrayContaining(['count of votes', 'no majority', 'packet', 'capsule']));
 });
 
 const BATCHES = sized({ ci: 2, full: 15 });

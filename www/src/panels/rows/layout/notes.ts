@@ -3,6 +3,7 @@
 import { reveals } from '../../../model/figure/highlight.js';
 import { abridged } from '../../../ui/graphics/abridge.js';
 import { wrapped } from '../../../ui/graphics/text.js';
+import { hasStaleValue } from '../facts/clients.js';
 import type { Facts, ServerFacts } from '../facts/facts.js';
 import { type Note, notesOf, stateKeysOf } from '../facts/notes.js';
 import { appliedValue } from '../facts/state.js';
@@ -36,7 +37,11 @@ export function rowNotes(
     const textOf = (one: ServerFacts) => (statePrefix ?? `${key} = `) + appliedValue(one, key);
     const fits = (text: string) => view.measure(text + more, FONT.small) <= MAX_NOTE_PX;
     const text = abridged(textOf(server), fits, facts.servers.map(textOf));
-    return { text: text.endsWith('…') ? text : text + more, fill, kind: 'state' };
+    return {
+      text: text.endsWith('…') ? text : text + more,
+      fill: hasStaleValue(server, key, facts) ? 'danger' : fill,
+      kind: 'state',
+    };
   });
   return [...notesOf(server, facts, content, view.t), ...values];
 }

@@ -2,7 +2,7 @@
 
 import { n } from '../../../ui/graphics/marks.js';
 import type { Link } from '../facts/facts.js';
-import type { RowPlaces } from './order.js';
+import { type RowPlaces, wallBetween } from './order.js';
 
 export type Point = [x: number, y: number];
 
@@ -29,13 +29,12 @@ const CORNER = { extraPx: 2, maxPx: 14 };
 
 /** The rail reaches `depth` into the gutter. `inset` moves its ends towards each other. */
 export function railOf({ right, rows }: Gutter, { from, to }: Link, depth: number, inset = 0): Rail {
-  const { sides, yOf, pitch, wallPx } = rows;
+  const { yOf } = rows;
   const direction = Math.sign(yOf(to) - yOf(from));
-  const side = sides.find((one) => one.includes(from)) ?? [to];
-  const endsAtWall = !side.includes(to) && sides.flat().includes(to);
-  const wallY = direction * (Math.max(...side.map((id) => direction * yOf(id))) + (pitch + wallPx) / 2);
+  const wallY = wallBetween(rows, { from, to });
+  const endsAtWall = wallY !== undefined;
   const startY = yOf(from) + direction * inset;
-  const endY = endsAtWall ? wallY : yOf(to) - direction * inset;
+  const endY = wallY ?? yOf(to) - direction * inset;
 
   const corners = endsAtWall ? 1 : 2;
   const radius = Math.min(CORNER.maxPx, depth / 2 + CORNER.extraPx);

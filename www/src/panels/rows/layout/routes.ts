@@ -61,11 +61,14 @@ export function routeTraffic(traffic: Traffic, gutter: Gutter): Routes {
   };
 }
 
+/** How far the outermost rail reaches into a gutter of this width. */
+export const outerDepthOf = (gutterPx: number): number => Math.min(gutterPx - DEPTH.marginPx, DEPTH.maxPx);
+
 /** The hubs on one side of a partition share the outer half of the gutter, and the first is outermost. */
 function depthOf(hub: number, hubs: number[], { px, rows }: Gutter, hasLinks: boolean): number {
   const sideOf = (id: number) => rows.sides.find((side) => side.includes(id));
   const neighbours = hubs.filter((id) => sideOf(id) === sideOf(hub));
-  const outer = Math.min(px - DEPTH.marginPx, DEPTH.maxPx);
+  const outer = outerDepthOf(px);
   const inner = Math.max(hasLinks ? DEPTH.minBesideLinksPx : DEPTH.minPx, outer / 2);
   return outer - ((outer - inner) * neighbours.indexOf(hub)) / Math.max(1, neighbours.length - 1);
 }

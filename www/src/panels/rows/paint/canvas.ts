@@ -20,6 +20,7 @@ export const ROW_RADIUS = 10;
 export const HALF_PIXEL = 0.5;
 /** SVG draws no arc that ends where it begins. */
 const MAX_ARC = 0.995;
+const DIMMED_OPACITY = { fill: 0.4, stroke: 0.6 };
 const CROSS = { armPx: 3.5, backgroundRadius: 5.5, strokeWidth: 1.8 };
 
 export class Canvas {
@@ -79,6 +80,17 @@ export class Canvas {
     if (words)
       this.marks.push(text(inTypedOrder(words), x, y, { ...look, font: 'system-ui,sans-serif', baseline: 'central' }));
     return this.#view.measure(words, size, isBold);
+  }
+
+  /** Paints faintly if `isDimmed`. Texts become grey instead, so that they stay legible. */
+  dimmed<Result>(isDimmed: boolean, paint: () => Result): Result {
+    const first = this.marks.length;
+    const result = paint();
+    for (const mark of isDimmed ? this.marks.slice(first) : []) {
+      if (mark.kind === 'text') mark.fill = this.#view.palette.muted;
+      else mark.opacity *= mark.stroke ? DIMMED_OPACITY.stroke : DIMMED_OPACITY.fill;
+    }
+    return result;
   }
 
   /** A centred text with a line through it. */
