@@ -67,28 +67,28 @@ test('a place on the axis shows the same state from either side', async () => {
   expect(places.toReversed().map(visit).toReversed()).toEqual(places.map(visit));
 });
 
-test('playback is under way between captions, and at the end of a rest', async () => {
+test('playback approaches the next caption between captions, and at the end of a rest', async () => {
   const { story, player } = await played();
   const { at } = story.stops[0] ?? expect.unreachable();
   player.cue();
-  expect(player.isUnderWay).toBe(true);
+  expect(player.isApproaching).toBe(true);
   while (player.timeMs < at) player.advanceTo(at, 32);
   const duringRest = Array.from({ length: 5 }, () => {
-    const { isUnderWay } = player;
+    const { isApproaching } = player;
     player.advanceTo(at + 1, 32);
-    return isUnderWay;
+    return isApproaching;
   });
   expect(duringRest).toEqual([false, false, false, false, true]);
   expect(player.timeMs).toBe(at);
 });
 
-test('playback that has reached its goal is not under way', async () => {
+test('playback that has reached its goal approaches no caption', async () => {
   const { story, player } = await played();
   const { at } = story.stops[0] ?? expect.unreachable();
   player.cue();
   player.goal = at;
   while (player.timeMs < at) player.advanceTo(at, 32);
-  expect(player.isUnderWay).toBe(false);
+  expect(player.isApproaching).toBe(false);
 });
 
 test.for(['show', 'cue', 'stepOnce'] as const)('%s ends a hold', async (method) => {

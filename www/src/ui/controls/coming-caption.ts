@@ -25,7 +25,7 @@ export function comingCaption(place: Place): ComingCaption | null {
   const story = playback?.pace;
   const figure = host.markup.figure();
   if (!run || !story || !storyPlayer || !isInPost(place) || !showsText(figure)) return null;
-  if (!(state.playing ? storyPlayer.isUnderWay : storyPlayer.isHeld)) return null;
+  if (!(state.playing ? storyPlayer.isApproaching : storyPlayer.isHeld)) return null;
 
   const at = storyPlayer.placeIn(story);
   const index = story.stops.findIndex((stop) => stop.at > at);
