@@ -47,5 +47,5 @@ runs:
         en: S2 copies both entries to S3. Committing the no-op also commits x = 1, which still has term 1. Paxos would keep x = 1 at index 2 too, but with a newer term.
         zh: S2 把两个条目复制给 S3。no-op 提交时，x = 1 随之提交，任期仍是 1。Paxos 同样会把 x = 1 保留在索引 2，只是任期变大了。
     takeaway:
-      en: They differ mainly in how a new leader takes over. Raft elects a server whose log is up to date (§5.4.1). Paxos lets any server win, and then updates its log. See [Howard and Mortier](https://arxiv.org/abs/2004.05074), *Paxos vs Raft* (2020).
-      zh: 两者的主要区别在于新 Leader 如何接任：Raft 只选日志足够新的节点（§5.4.1），Paxos 允许任何节点胜出，再补齐它的日志。参见 [Howard 和 Mortier](https://arxiv.org/abs/2004.05074) 的 *Paxos vs Raft*（2020）。
+      en: Paxos proved hard to understand and to build systems on, so Raft was designed for clarity (§3). They differ mainly in how a leader takes over. Raft elects an up-to-date server (§5.4.1). Paxos can elect any server, then updates its log ([Howard and Mortier](https://arxiv.org/abs/2004.05074), 2020).
+      zh: Paxos 难懂，也难以用来构建实际系统，所以才有了 Raft（§3）。两者主要区别在 Leader 如何接任：Raft 只选日志足够新的节点（§5.4.1）；Paxos 允许任何节点当选，再补齐日志。参见 [Howard 和 Mortier](https://arxiv.org/abs/2004.05074)（2020）。

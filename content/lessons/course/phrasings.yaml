@@ -894,10 +894,12 @@ raft-vs-paxos:
     - How does Raft compare with Paxos?
     - What is the difference between Raft and Multi-Paxos?
     - Is Raft just a variant of Paxos?
+    - Why was Raft designed when Paxos already existed?
   zh:
     - Raft 和 Paxos 有什么区别
     - Raft 与 Multi-Paxos 的对比
     - Raft 是 Paxos 的变种吗
+    - 已经有了 Paxos，为什么还要设计 Raft
 
 write-all:
   en:
