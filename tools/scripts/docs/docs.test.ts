@@ -64,6 +64,12 @@ test('the code that the guides to debugging name is in replication.rs', () => {
     for (const text of [section, body]) expect(text).toContain(code);
 });
 
+test('a raft block that does not run gets no figure', () => {
+  const blocks = blocksOf('docs/pictures.md').filter(({ language }) => language === 'raft');
+  expect(blocks.map(({ runs }) => runs)).toEqual([true, false]);
+  expect(htmlOf('docs/pictures.md').match(/<raft-playground /g)).toHaveLength(1);
+});
+
 test('the README has at most 150 lines', () => {
   expect(readFileSync(at('README.md'), 'utf8').trimEnd().split('\n').length).toBeLessThanOrEqual(150);
 });

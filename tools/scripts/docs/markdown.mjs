@@ -10,6 +10,8 @@ import { linkTo } from './pages.mjs';
 /** @typedef {import('./pages.mjs').ManualPage} ManualPage */
 
 const FIGURE = { show: 'ring logs caption', rest: '' };
+/** Its readers choose a story by its figure, so each figure comes before its source. */
+const GALLERY = 'docs/gallery.md';
 
 hljs.registerLanguage('raft', () => ({
   contains: [
@@ -40,16 +42,19 @@ export function createMarkdown(pages) {
   // What scrolls must be reachable by keyboard.
   markdown.renderer.rules.table_open = () => '<div class="table" tabindex="0"><table>\n';
   markdown.renderer.rules.table_close = () => '</table></div>\n';
-  markdown.renderer.rules.fence = (tokens, index) => {
+  markdown.renderer.rules.fence = (tokens, index, _options, env) => {
     const { content, info } = tokens[index];
     const [language] = info.trim().split(/\s/);
     const code = hljs.getLanguage(language) ? hljs.highlight(content, { language }).value : escapeHtml(content);
     const block = `<pre tabindex="0"><code>${code}</code></pre>\n`;
-    if (language !== 'raft') return block;
+    // A fragment of a story would play as another story.
+    const isFragment = tokens[index - 1]?.content.startsWith('<!-- not run:');
+    if (language !== 'raft' || isFragment) return block;
     // An attribute would win over the option line of the same name.
     const defaults = Object.entries(FIGURE).filter(([name]) => !new RegExp(`^${name}\\b`, 'm').test(content));
     const attributes = [...defaults, ['source', content]].map(([name, value]) => `${name}="${escapeHtml(value)}"`);
-    return `<div class="example">${block}<raft-playground ${attributes.join(' ')} recorded></raft-playground></div>\n`;
+    const figure = `<raft-playground ${attributes.join(' ')} recorded></raft-playground>`;
+    return `<div class="example">${env.entry?.source === GALLERY ? figure + block : block + figure}</div>\n`;
   };
   return markdown;
 }

@@ -41,6 +41,18 @@ test('the manual has a live figure, and its search finds a method', { tags: 'qui
   expect(problems).toEqual([]);
 });
 
+test.each([
+  { width: 1366, height: 660 },
+  { width: 390, height: 664 },
+])('at $width px the gallery has a figure on its first screen, and its split vote opens split', async (viewport) => {
+  const { page } = await site.visit('docs/gallery.html', { viewport });
+  const figures = page.locator('raft-playground');
+  const server = await figures.first().locator('[part~=node]').first().boundingBox();
+  expect(server && server.y + server.height).toBeLessThan(viewport.height);
+  await figures.nth(1).scrollIntoViewIfNeeded();
+  await expect.poll(() => figures.nth(1).locator('[part~=caption]').textContent()).toContain('nobody wins term 1');
+});
+
 test('the sidebar shows the three uses, and opens another group only on its pages', async () => {
   const { page } = await site.visit('docs/');
   const link = (name: string) =>
