@@ -9,6 +9,9 @@ const FILE = { name: 'failover.html', title: 'Failover', height: 460 };
 const WORDS = {
   en: {
     address: '**The site’s path.** ',
+    frame: 'The iframe',
+    aboutFrame: 'Most blogs take this code, as a paragraph of its own in the post.',
+    pasteFrame: 'Paste [the iframe](#the-iframe).',
     tried: 'Tried versions',
     head: ['Generator', 'Versions'],
     method:
@@ -16,12 +19,18 @@ const WORDS = {
   },
   zh: {
     address: '**网站的子路径**：',
+    frame: 'iframe 代码',
+    aboutFrame: '多数博客都用这段代码，粘贴到文章中时要单独成段。',
+    pasteFrame: '粘贴 [iframe 代码](#iframe-代码)。',
     tried: '验证过的版本',
     head: ['生成器', '版本'],
     method:
       '以上步骤在下列生成器中验证过：网站位于子路径 `/blog/`，浏览器为 Chromium。交互图在文章页、重复显示该文章的首页，以及站内跳转之后都能播放。Ghost 和 WordPress 没有验证。',
   },
 };
+
+/** @type {(syntax: string, code: string | undefined) => string} */
+const fenced = (syntax, code) => `\`\`\`${syntax}\n${code}\n\`\`\``;
 
 /** @param {'en' | 'zh'} language */
 export async function blogsReference(language) {
@@ -30,18 +39,22 @@ export async function blogsReference(language) {
   const { BLOGS, stepsFor } = module;
   const words = WORDS[language];
   const blogs = Object.values(BLOGS);
+  /** @param {(typeof blogs)[number]} blog */
+  const stepsOf = (blog) =>
+    stepsFor(blog, FILE, { kind: 'folder', origin: blog.publish ? '' : 'https://example.org', path: '/blog/' });
+  // Most blogs end with the same code, which the page prints once.
+  const frame = stepsOf(BLOGS.jekyll).at(-1)?.code;
   const sections = blogs.flatMap((blog) => {
-    const origin = blog.publish ? '' : 'https://example.org';
-    const steps = stepsFor(blog, FILE, { kind: 'folder', origin, path: '/blog/' }).map(
-      ({ text, code, syntax = 'html' }, index) => {
-        const note = syntax === 'js' ? '<!-- not run: it belongs in the configuration of a blog -->\n' : '';
-        const block = code ? `\n\n${note}\`\`\`${syntax}\n${code}\n\`\`\`` : '';
-        return `${index + 1}. ${text[language]}${block}`.replace(/\n(?=.)/g, '\n   ');
-      },
-    );
+    const steps = stepsOf(blog).map(({ text, code, syntax = 'html' }, index) => {
+      if (code === frame) return `${index + 1}. ${words.pasteFrame}`;
+      const note = syntax === 'js' ? '<!-- not run: it belongs in the configuration of a blog -->\n' : '';
+      const block = code ? `\n\n${note}${fenced(syntax, code)}` : '';
+      return `${index + 1}. ${text[language]}${block}`.replace(/\n(?=.)/g, '\n   ');
+    });
     const about = (blog.publish ? words.address : '') + blog.aboutAddress[language];
     return [`## ${blog.name[language]}`, about, ...steps];
   });
   const tried = blogs.flatMap(({ name, tried }) => (tried ? [[name[language], tried]] : []));
-  return [...sections, `## ${words.tried}`, words.method, table(words.head, tried)].join('\n\n');
+  const shared = [`## ${words.frame}`, words.aboutFrame, fenced('html', frame)];
+  return [...shared, ...sections, `## ${words.tried}`, words.method, table(words.head, tried)].join('\n\n');
 }
