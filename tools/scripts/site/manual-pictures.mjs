@@ -33,7 +33,7 @@ const SCREENS = {
   },
   async 'embed-steps'(page, url) {
     const script =
-      'id failover\nservers 3\nelect S1\nwrite x = 1\n> S1 commits the write.\ncrash S1\nelect S2\n> S2 has it too.';
+      'id failover\nservers 3\nshow rows caption\nelect S1\nwrite x = 1\n> S1 commits the write.\ncrash S1\nelect S2\n> S2 has it too.';
     await page.goto(`${url}embed-builder.html#${new URLSearchParams({ script })}`);
     await page.getByRole('button', { name: /^Download as one/ }).click();
     await page.getByRole('radio', { name: 'Hugo', exact: true }).check();
