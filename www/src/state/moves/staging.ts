@@ -26,7 +26,7 @@ export function makeMove(store: Store, { crashesLeader, ...move }: Commands['sta
   if (!run || !player) return;
   if (player.isFastForwarding) player.pause();
   const { branch, step, violations } = run.frame().header;
-  const { undo, goal, selection } = store.state;
+  const { undo, selection } = store.state;
   const crashed = crashesLeader ? new Reach(run).leader?.id : undefined;
   const record = () => {
     if (crashed) run.crash(crashed);
@@ -35,7 +35,7 @@ export function makeMove(store: Store, { crashesLeader, ...move }: Commands['sta
   const { breakpoints } = store.workbench;
   const isDebugged = breakpoints.stopsInRust;
   const recorded = breakpoints.move(run, () => {
-    const result = undo.act(run, record, { goal });
+    const result = undo.act(run, record, { goal: store.goal });
     const made: UserMove = { step, actions: [] };
     noteMove(run, made, narratorOf(run, result, made, crashed));
     return result;

@@ -5,6 +5,7 @@ import type { Selection } from '../../model/index.js';
 import type { BreakWhen } from '../../model/lab/breakpoints.js';
 import type { Mark } from '../author-marks.js';
 import type { AuthorNotes } from '../author-state.js';
+import type { GoalChange } from '../moves/goal-history.js';
 import type { Notes } from '../panel-state.js';
 import type { BranchNotes } from '../runs/branches.js';
 import type { UndoNotes } from '../runs/undo-stack.js';
@@ -23,6 +24,8 @@ export interface StoredRun {
   marks?: Mark[];
   /** The undo stack. */
   trail?: UndoNotes;
+  /** The membership changes that the user has asked for. */
+  goals?: readonly GoalChange[];
   selection: Selection | null;
   explained: readonly [branch: number, event: number] | null;
   subject: Selection | null;
@@ -143,7 +146,7 @@ function toStoredRun(
   replacedBy: StackedRun['replacedBy'] | null,
   { workbench: { branches, author, stack } }: Store,
 ): StoredRun {
-  const { selection, explained, subject, undo } = view;
+  const { selection, explained, subject, undo, goals } = view;
   return {
     recording: can(run, 'cluster') ? run.pack() : null,
     source,
@@ -151,6 +154,7 @@ function toStoredRun(
     display: displayOf(run),
     marks: author.marksOf(run),
     trail: undo.notes(),
+    goals,
     selection,
     explained,
     subject,
