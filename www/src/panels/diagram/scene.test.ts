@@ -196,3 +196,14 @@ test('a broadcast is named once, and no label of a message covers another label'
   for (const label of labels.filter(({ text }) => /^(RequestVote|\+\d+)$/.test(text)))
     expect(labels.filter((other) => other !== label && overlap(label, other))).toEqual([]);
 });
+
+test('a lost message ends between the lane of its receiver and the one before it', () => {
+  const { geometry } = picture(busy, axis);
+  const lost = busy.arrows.filter(({ fate, fromLane, toLane }) => fate === 'lost' && Math.abs(fromLane - toLane) > 1);
+  expect(lost).not.toEqual([]);
+  for (const arrow of lost) {
+    const { start, end } = geometry.ends(arrow, axis.endU, new Map());
+    const y = geometry.y(arrow.toLane);
+    expect(((y - end.y) * Math.sign(y - start.y)) / geometry.laneHeight).toBeCloseTo(1 / 3, 1);
+  }
+});
