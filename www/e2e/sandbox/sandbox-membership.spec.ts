@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { openPanel, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
+import { boxOf } from './sandbox-page.js';
 
 const site = useSite();
 let page: Page;
@@ -79,5 +80,50 @@ test('without catching up, Add server adds a voter, and the Membership form says
   await element.locator('[data-do="moreTools"]').click();
   await button('Membership').click();
   await element.getByText('New servers vote at once').waitFor();
+  expect(problems).toEqual([]);
+});
+
+test('the voter table stands below a centred ring, and leaves on a branch from before the change', async () => {
+  await open();
+  const home = await seats();
+  const before = await element.evaluate((node: RaftPlayground) => node.cluster?.frame().header.step ?? 0);
+  await element.locator('[data-do="moreTools"]').click();
+  await button('Membership').click();
+  for (const id of [4, 5, 6, 7]) await element.locator(`input[name="voter"][value="${id}"]`).click();
+  await element.locator('[data-do="changeVoters"]').click();
+  await element.evaluate((node: RaftPlayground) => {
+    node.setAttribute('speed', '0.5');
+    node.play();
+  });
+  await element.getByRole('gridcell', { name: /C_new/ }).first().waitFor();
+  await element.evaluate((node: RaftPlayground) => node.pause());
+  const table = element.locator('.voter-table');
+  const servers = () =>
+    element
+      .locator('[part~="node"] .shape')
+      .all()
+      .then((all) => Promise.all(all.map(boxOf)));
+  const stage = await boxOf(element.locator('.ring-view'));
+  const offCenter = async () => {
+    const all = await servers();
+    const middle = (Math.min(...all.map(({ left }) => left)) + Math.max(...all.map(({ right }) => right))) / 2;
+    return Math.abs(middle - (stage.left + stage.right) / 2);
+  };
+  await expect.poll(offCenter).toBeLessThan(10);
+  const { top } = await boxOf(table);
+  await expect.poll(async () => (await servers()).filter(({ bottom }) => bottom > top)).toEqual([]);
+  await expect
+    .poll(async () => (await boxOf(element.locator('.log-view tbody tr').first())).height)
+    .toBeGreaterThan(20);
+
+  await element.evaluate((node: RaftPlayground, step) => {
+    node.cluster?.seek(step);
+    node.refresh();
+  }, before);
+  await button('Write').click();
+  await table.waitFor({ state: 'detached' });
+  await expect.poll(seats).toEqual(home);
+  await page.keyboard.press('Control+z');
+  await table.waitFor();
   expect(problems).toEqual([]);
 });

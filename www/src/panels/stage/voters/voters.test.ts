@@ -238,6 +238,18 @@ test.for([
   }
 });
 
+test('a line separates the heading from the label of the counts', () => {
+  const voters = [1, 2, 3, 6, 7, 8];
+  const groups = [[{ owners: [6], counts: 'reach' as const, of: 'all' as const, voters, counted: voters, needed: 4 }]];
+  const facts = { heading: { kind: 'plain' as const, server: 6 }, groups, needsMajority: true };
+  const { marks } = drawVoterTable(facts, 310, { t: en, palette: THEME, measure, servers: 8 });
+  expect(marks.slice(1, 4)).toMatchObject([
+    { text: 'S6 needs a majority of the voters' },
+    { kind: 'path', d: expect.stringMatching(/^M[\d.]+ 1V\d+$/) },
+    { text: 'reachable' },
+  ]);
+});
+
 test('a leader reaches nobody over links that lose every message', async () => {
   using cluster = await Cluster.create({ servers: 3, spares: 3, seed: 1 });
   cluster.advance(1_000);
