@@ -3,7 +3,7 @@
 import { html } from 'lit';
 import { can, type Run } from '../../engine/run.js';
 import type { Drawing, Pointer } from './drawing.js';
-import { chip, entryBox, serverDot } from './parts.js';
+import { chip, entryAt, serverDot } from './parts.js';
 import { termAt } from './term-at.js';
 
 export interface AppendFacts {
@@ -56,7 +56,8 @@ const zh: typeof en = {
 
 export const drawing: Drawing<AppendFacts> = {
   facts: appendFacts,
-  view({ leader, follower, prevLogIndex: index, prevLogTerm, entries, followerTerm }, { t, language }) {
+  view({ leader, follower, prevLogIndex: index, prevLogTerm, entries, followerTerm }, context) {
+    const { t, language } = context;
     const w = { en, zh }[language];
     const fields = [`prevLogIndex = ${index}`, `prevLogTerm = ${prevLogTerm}`];
     const carries = w.carries(index + 1, index + entries);
@@ -74,7 +75,7 @@ export const drawing: Drawing<AppendFacts> = {
           <span class="note">→</span>
           <div class="stack">
             ${serverDot(t, follower)}<span class="note">${w.atIndex(index)}</span>
-            ${followerTerm === null ? chip(w.none) : entryBox(followerTerm, `#${index}`)}
+            ${followerTerm === null ? chip(w.none) : entryAt(context, followerTerm, index)}
           </div>
         </div>`,
     };

@@ -16,7 +16,7 @@ import {
 import { entryHistory, entryIn, isSameEntry } from '../../model/logs/entry-history.js';
 import styles from './copies.css?inline';
 import type { Drawing, Pointer, ViewContext } from './drawing.js';
-import { entryBox, type Tone, verdict } from './parts.js';
+import { entryAt, type Tone, verdict } from './parts.js';
 import { termAt } from './term-at.js';
 
 /** The voters of one configuration, by whether they have the entry. */
@@ -36,6 +36,8 @@ export interface CopiesFacts {
   leads: number | null;
   index: number;
   term: number;
+  /** Absent if only a snapshot has the entry. */
+  entry?: Pick<LogEntryView, 'kind' | 'text'>;
   counts: Count[];
   /** `committed`: by any server. In the last three cases there are enough copies. */
   verdict: 'committed' | 'tooFew' | 'earlierTerm' | 'unacknowledged' | 'notLeader';
@@ -133,6 +135,7 @@ export function copiesFacts(run: Run, at: Pointer): CopiesFacts | null {
     leads,
     index,
     term,
+    ...(entry && { entry: { kind: entry.kind, text: entry.text } }),
     counts,
     verdict: verdictOf(),
     unaware: isUnaware ? { newerLeader } : null,
@@ -174,6 +177,7 @@ const en = {
   owner: (name: string, leads: number | null) => (leads ? `on ${name}, leader of term ${leads}` : `on ${name}`),
   formerOwner: (name: string) => `formerly on ${name}`,
   entry: (term: number, owner: string) => `The entry of term ${term} ${owner}.`,
+  configuration: 'configuration',
   of: { all: '', old: 'old', new: 'new' },
   count: (have: number, needed: number) => `${have} ${have === 1 ? 'copy' : 'copies'}, ${needed} needed`,
   shortCount: (have: number, needed: number) => `has\u00a0${have}, needs\u00a0${needed}`,
@@ -200,6 +204,7 @@ const zh: typeof en = {
   owner: (name, leads) => (leads ? `在任期 ${leads} 的 Leader ${name} 上` : `在 ${name} 上`),
   formerOwner: (name) => `曾在 ${name} 上`,
   entry: (term, owner) => `该条目属于任期 ${term}，${owner}。`,
+  configuration: '成员配置',
   of: { all: '', old: '旧', new: '新' },
   count: (have, needed) => `已有 ${have} 份，需要 ${needed} 份`,
   shortCount: (have, needed) => `有\u00a0${have}\u00a0份，需\u00a0${needed}\u00a0份`,
@@ -289,7 +294,8 @@ export const drawing: Drawing<CopiesFacts> = {
   view(facts, context) {
     const { t } = context;
     const { w, owner, outcome, tone, note, totalOf } = copiesText(facts, context);
-    const { index, term, counts } = facts;
+    const { index, term, entry, counts } = facts;
+    const command = entry && { noop: t.logs.noop, command: entry.text, configuration: w.configuration }[entry.kind];
     const names = (ids: number[]) => ids.map((id) => t.serverName(id));
     const isJoint = counts.length > 1;
     const row = (count: Count) => {
@@ -308,7 +314,7 @@ export const drawing: Drawing<CopiesFacts> = {
       title: w.title(index),
       text: [w.entry(term, owner), ...holders, outcome, note].join(' ').trim(),
       body: html`
-        <div class="line ornament">${entryBox(term, `#${index}`)}<span class="note">${owner}</span></div>
+        <div class="line ${context.namesEntries ? 'entry-line' : 'ornament'}">${entryAt(context, term, index, command)}<span class="note">${owner}</span></div>
         <div class="stack">${counts.map(row)}${note ? html`<span class="note">${note}</span>` : nothing}</div>
         ${verdict(outcome, tone)}`,
     };

@@ -12,6 +12,8 @@ export type Focus = Selection | { kind: 'entry'; server: number; index: number }
 export interface ViewContext {
   t: CoreStrings;
   language: Language;
+  /** An entry is named in words. Figures and lessons have room only for its numbers. */
+  namesEntries?: boolean;
 }
 
 export interface Drawn {

@@ -24,7 +24,7 @@ export function mount(
   { store, t, root, invalidate, isCompact }: PanelContext<CoreStrings>,
   wrap: Wrap = (card) => card,
 ): RunPanel {
-  const context = { t, language: languageIn(t.tag) };
+  const context = { t, language: languageIn(t.tag), namesEntries: !isCompact };
   /** `null`: it has not arrived. */
   const drawings = new Map<DrawingName, Drawing | null>();
   const downloads: Promise<void>[] = [];

@@ -7,7 +7,7 @@ import { latestEvents } from '../../model/events/latest-events.js';
 import { type EventView, type MessageView, ROLE_NAMES } from '../../model/index.js';
 import { voteLabels } from '../../narration/phrases/vote-labels.js';
 import { ANYWHERE, type Drawing, isRecent, type Pointer, type ViewContext } from './drawing.js';
-import { entryBox, serverDot, type Tone, verdict } from './parts.js';
+import { entryAt, entryBox, serverDot, type Tone, verdict } from './parts.js';
 import styles from './vote.css?inline';
 
 type Answer = Extract<EventView, { kind: 'voteGranted' | 'voteDenied' }>;
@@ -184,7 +184,7 @@ export const drawing: Drawing<VoteFacts> = {
     const { t } = context;
     const { candidate, voter, candidateLast, voterLast, preVote } = facts;
     const { w, outcome, tone, comparison, note } = voteText(facts, context);
-    const box = ({ term, index }: LastEntry) => entryBox(term, index === 0 ? w.empty : `#${index}`);
+    const box = ({ term, index }: LastEntry) => (index === 0 ? entryBox(term, w.empty) : entryAt(context, term, index));
     const asker = t.serverName(candidate);
     const asked = t.serverName(voter);
     const compared = html`
