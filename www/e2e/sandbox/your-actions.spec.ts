@@ -61,7 +61,7 @@ test('the keyboard goes back to before a snapshot, and returns to the first bran
     cluster.switchBranch(0);
   });
   await expectRows(/You asked for a snapshot/, /x = 1: confirmed/);
-  await rows.getByRole('button', { name: /^Just before: .*snapshot/ }).press('Enter');
+  await rows.getByRole('button', { name: /^Rewind to just before: .*snapshot/ }).press('Enter');
   await expect.poll(() => rows.first().getAttribute('class')).toContain('ahead');
   await element.locator('[data-server="1"]').press('Enter');
   await element.getByRole('menuitem', { name: 'Crash' }).first().press('Enter');
@@ -82,7 +82,7 @@ test('the list stays under the pointer when a step has fewer servers', async () 
   await sandbox.act((cluster) => cluster.advance(200));
   const row = (await openList(sandbox)).last();
   const { y } = await boxOf(row);
-  await row.getByRole('button', { name: /^Just before/ }).click();
+  await row.getByRole('button', { name: /^Rewind/ }).click();
   await expect.poll(() => sandbox.element.getByRole('rowheader').count()).toBe(5);
   await expect(boxOf(row)).resolves.toMatchObject({ y });
 });
@@ -102,4 +102,17 @@ test.each([1366, 390])('at %i px, only the rows in view of 1,000 are told, and t
   await expect.poll(() => all.last().textContent()).toContain('x = 1: confirmed');
   await expect.poll(() => all.nth(500).textContent()).not.toContain('confirmed');
   await expect.poll(async () => (await boxOf(sandbox.button('All events'))).y).toBeGreaterThan(0);
+});
+
+test('on a phone, Rewind brings the cluster into view', async () => {
+  const sandbox = await openSandbox(site, 390, 664);
+  await sandbox.button('Write').click();
+  await sandbox.act((cluster) => cluster.advance(200));
+  const rewind = (await openList(sandbox)).getByRole('button', { name: /^Rewind/ });
+  await rewind.scrollIntoViewIfNeeded();
+  const workspace = await boxOf(sandbox.element.locator('.workspace'));
+  const isInView = async () => (await boxOf(sandbox.element.locator('[data-server="1"]'))).top >= workspace.top;
+  await expect.poll(isInView).toBe(false);
+  await rewind.click();
+  await expect.poll(isInView).toBe(true);
 });

@@ -6,7 +6,7 @@ const ENOUGH = 240;
 
 /**
  * In one column, the tabs lie below the logs. This scrolls the Sandbox to each tab that the user opens, and back to the
- * cluster for an action from the toolbar. The page stays where it is.
+ * cluster for an action from the toolbar or a button with `data-shows-cluster`. The page stays where it is.
  */
 export function revealOpenedTabs(container: HTMLElement): void {
   const [workspace, stage, strip, panels] = ['.workspace', '.stage', '.tab-strip', '.panels'].map((selector) =>
@@ -21,7 +21,7 @@ export function revealOpenedTabs(container: HTMLElement): void {
   // The margin leaves out what lies behind the tabs while they stick to the lower edge.
   new IntersectionObserver(onChange, { root: workspace, rootMargin: '0px 0px -40px' }).observe(panels);
   container.addEventListener(COMMAND_EVENT, (event) => {
-    const isAction = (event.target as Element).closest('.tools') !== null;
+    const isAction = (event.target as Element).closest('.tools, [data-shows-cluster]') !== null;
     if (isAction && isTabInView && workspace.scrollTop > stage.clientHeight / 2) workspace.scrollTop = 0;
     reveal((event as CustomEvent<Command>).detail, container, workspace, panels);
   });
