@@ -16,6 +16,7 @@ start:
       network: { latencyMs: [20, 20] }
     script:
       - { afterMs: 10 }
+show: ring
 highlight: votes
 allow:
   - { type: timeout, server: [1, 2] }

@@ -114,7 +114,7 @@ test.for([
 test('a tap on a server offers its moves, and a win has a score to pass on', { tags: 'quick' }, async () => {
   const { page, problems } = await openPuzzle('elect-s3');
   await tap(server(page, 1));
-  await expect.poll(() => page.getByRole('menuitem').allInnerTexts()).toEqual(['No move is allowed here now']);
+  await expect.poll(() => page.getByRole('menuitem').allInnerTexts()).toEqual(['No move here now. Try S2 or S3.']);
   await tap(server(page, 1));
   for (const id of [3, 2, 3]) {
     await choose(server(page, id), `Time out S${id}`);
@@ -192,4 +192,12 @@ test('a loop makes a partition that is allowed, and no other', async () => {
   await choose(server(page, 3), 'Heal all links');
   await tap(barButton(page, 'Wait 1 s'));
   await expect.poll(async () => [await score(page, 'own'), problems]).toEqual(['2', []]);
+});
+
+test('the first puzzle names the servers that have a move, and has no empty logs', async () => {
+  const { page } = await openPuzzle('tie-the-vote');
+  await page.getByText('Tap S1 or S2 to make a move.').waitFor();
+  await expect.poll(() => page.locator('[data-view="logs"]').count()).toBe(0);
+  await tap(server(page, 3));
+  await expect.poll(() => page.getByRole('menuitem').allInnerTexts()).toEqual(['No move here now. Try S1 or S2.']);
 });

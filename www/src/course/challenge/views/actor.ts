@@ -7,7 +7,7 @@ import type { MenuContent, MenuItem } from '../../../ui/controls/menu.js';
 import { type Move, subjectOf } from '../../challenge/index.js';
 import { isSameMove } from '../patterns.js';
 import type { Board } from './board.js';
-import { barMoves, isPartition, movesAt, partitionInto } from './places.js';
+import { barMoves, isPartition, MAX_NAMED, movesAt, partitionInto, serversWith } from './places.js';
 
 const GROUPS = ['server', 'client', 'cluster', 'link', 'message'] as const;
 
@@ -46,7 +46,9 @@ function menuOf(board: Board, run: Run, selection: Selection): MenuContent | nul
     run: () => board.run(() => session.play(move)),
   });
   const groups = GROUPS.map((kind) => moves.filter((move) => subjectOf(move).kind === kind).map(item));
-  const none: MenuItem = { name: 'none', label: words.noMoveHere, disabled: true, run() {} };
+  const others = serversWith(menuMoves(board), run).map((id) => board.t.serverName(id));
+  const label = others.length > 0 && others.length <= MAX_NAMED ? words.tryOneOf(others) : words.noMoveHere;
+  const none: MenuItem = { name: 'none', label, disabled: true, run() {} };
   return { title, groups: moves.length > 0 ? groups.filter(({ length }) => length > 0) : [[none]] };
 }
 

@@ -6,7 +6,7 @@ import type { EventView } from '../../../model/index.js';
 import { countedMoves, type Part, subjectOf } from '../../challenge/index.js';
 import type { Board } from './board.js';
 import { outcomeOf } from './outcome.js';
-import { isPartition, serversOf } from './places.js';
+import { isPartition, MAX_NAMED, serversOf, serversWith } from './places.js';
 
 export function goalTrack(board: Board): TemplateResult {
   const { session, t, words, text } = board;
@@ -59,10 +59,14 @@ function partLine({ session, words, text }: Board, part: Part): TemplateResult {
 }
 
 /** Says what can be tapped at the start, if anything can. */
-function howToMove({ session: { own }, words }: Board): string | undefined {
+function howToMove({ session: { own }, t, words }: Board): string | undefined {
   const placed = own.firstOffered.filter((move) => serversOf(move).length > 0);
   if (placed.length === 0) return undefined;
   if (placed.some(isPartition)) return words.howTo.partition;
   const kinds = placed.map((move) => subjectOf(move).kind);
-  return words.howTo[kinds.includes('message') ? 'message' : kinds.includes('link') ? 'link' : 'server'];
+  if (kinds.includes('message')) return words.howTo.message;
+  if (kinds.includes('link')) return words.howTo.link;
+  const servers = serversWith(placed, own.run);
+  const isNamed = servers.length < own.run.frame().header.servers && servers.length <= MAX_NAMED;
+  return isNamed ? words.tapOneOf(servers.map((id) => t.serverName(id))) : words.howTo.server;
 }

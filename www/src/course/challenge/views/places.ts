@@ -7,6 +7,9 @@ import { type Attempt, type Move, subjectOf } from '../../challenge/index.js';
 /** The fields of an action that name a server. */
 const SERVER_FIELDS = ['server', 'target', 'addLearner', 'addVoter', 'demote', 'remove'];
 
+/** A hint names the servers that have a move, unless there are more than this. */
+export const MAX_NAMED = 4;
+
 /** The servers that a move acts on. Some have none, such as a request that finds the leader. */
 export function serversOf(move: Move): number[] {
   const subject = subjectOf(move);
@@ -39,6 +42,10 @@ export function movesAt(selection: Selection, moves: readonly Move[], run: Run):
     return (kind === 'link' || kind === 'message') && [a, b].every((id) => serversOf(move).includes(id));
   });
 }
+
+/** The servers whose menus have one of these moves. */
+export const serversWith = (moves: readonly Move[], run: Run): number[] =>
+  run.frame().servers.flatMap(({ id }) => (movesAt({ kind: 'server', id }, moves, run).length > 0 ? id : []));
 
 /** The id of the message in flight that a move acts on. */
 function messageOf(move: Move, run: Run): number | undefined {

@@ -1,5 +1,7 @@
 import type { Language } from '../../../i18n/index.js';
 
+const either = (names: string[]): string => new Intl.ListFormat('en', { type: 'disjunction' }).format(names);
+
 const en = {
   goal: 'Goal',
   partStates: { met: 'Done', current: 'Current', open: 'Later', failed: 'Failed' },
@@ -15,7 +17,9 @@ const en = {
     message: 'Tap a server or a message to make a move.',
     partition: 'Tap a server, or draw a line to cut servers off.',
   },
+  tapOneOf: (names: string[]) => `Tap ${either(names)} to make a move.`,
   noMoveHere: 'No move is allowed here now',
+  tryOneOf: (names: string[]) => `No move here now. Try ${either(names)}.`,
   noSuchPartition: 'This challenge does not allow that partition now.',
   nextMove: 'Your next move',
   waitHint: 'Runs until something has changed and no message is in flight',
@@ -121,7 +125,9 @@ const zh: typeof en = {
     message: '点击节点或消息即可操作。',
     partition: '点击节点，或画一条线把节点隔开。',
   },
+  tapOneOf: (names) => `点击 ${names.join(' 或 ')} 即可操作。`,
   noMoveHere: '这里暂时没有可用的操作',
+  tryOneOf: (names) => `这里暂时没有可用的操作，请试试 ${names.join(' 或 ')}。`,
   noSuchPartition: '本题目前不允许这样分区。',
   nextMove: '下一步',
   waitHint: '运行到状态发生变化、且没有消息在传输为止',
