@@ -41,7 +41,7 @@ const zh = {
   sandbox: '沙盒',
   lab: '实验室',
   embed: '嵌入',
-  docs: '文档',
+  docs: '文档（英文）',
   more: '更多',
   fiveMinutes: '五分钟看懂 Raft',
   article: '示例文章（英文）',

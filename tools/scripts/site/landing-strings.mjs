@@ -98,7 +98,7 @@ const zh = {
     link: '嵌入文章',
     title: '把集群嵌入文章',
     note: '写几行文字描述场景，读者就能动手操作。',
-    manual: '如何嵌入',
+    manual: '如何嵌入（英文）',
     action: '编辑交互图',
     result: '生成的交互图',
     caption: 'S2 接任 Leader，写入没有丢失。',
@@ -108,7 +108,7 @@ const zh = {
     link: '单步调试',
     title: '单步调试 Rust 源码',
     note: '打开 Chrome 开发者工具，点击“调试此事件”，再点击“跳出”（Shift+F11，Mac 上为 Cmd+Shift+;）。',
-    manual: '如何调试',
+    manual: '如何调试（英文）',
     action: '打开这次运行',
     paused: (line) => `已在第 ${line} 行暂停`,
     variables: '变量',
@@ -120,7 +120,7 @@ const zh = {
     link: '自行部署',
     title: '自己部署一份',
     note: '整个网站就是一个静态文件目录。',
-    manual: '如何部署',
+    manual: '如何部署（英文）',
     comment: '然后上传 dist/',
   },
   lessons: {
@@ -137,7 +137,7 @@ const zh = {
     paper: 'Raft 论文',
     build: '自己实现 Raft',
     embed: '嵌入交互图',
-    debugging: '调试',
+    debugging: '调试（英文）',
   },
 };
 

@@ -577,7 +577,7 @@ test('with SITE_URL the tags are absolute, and a title stays text', () => {
   expect(tags).not.toContain('<b>');
   expect(sharedTags(page, null)).not.toMatch(/canonical|og:url/);
   expect(() => siteUrl('example.org')).toThrow(/SITE_URL must be/);
-  expect(siteBar({ root: '../../', language: 'zh' })).toContain(' href="../../docs/" data-t="docs">文档</a>');
+  expect(siteBar({ root: '../../', language: 'zh' })).toContain(' href="../../docs/" data-t="docs">文档（英文）</a>');
 });
 
 test('Embed takes a scenario by name, and a changed run as a link', async () => {
