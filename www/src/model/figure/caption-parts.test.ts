@@ -15,6 +15,9 @@ test.each([
   ['北京把日志发给上海。', ['北京', '上海'], '[北京]把日志发给[上海]。'],
   ['A client writes to B2.', ['A', 'B2'], 'A client writes to B2.'],
   ['The backup and Oslo', ['backup', 'Oslo'], 'The backup and Oslo'],
+  ['us-east, node2 and Oslo', ['us-east', 'node2', 'Oslo'], '[us-east], [node2] and [Oslo]'],
+  ['db_main and eu.west, not db_main-2', ['db_main', 'eu.west'], '[db_main] and [eu.west], not db_main-2'],
+  ['The old leader and Oslo', ['old leader', 'Oslo'], 'The old leader and Oslo'],
   ['Will Bob win?', ['Will', 'Bob'], 'Will Bob win?'],
   ['<b>S1</b>', NUMBERED, '<b>[S1]</b>'],
 ])('%s', (caption, names, marked) => {

@@ -12,7 +12,7 @@ export interface CaptionPart {
 
 /** A name that a caption may also use as a word: one letter, a word in lower case, or a word of Raft or of English. */
 const AMBIGUOUS =
-  /^(.|\p{Ll}\D*|Leader|Follower|Candidate|Learner|Client|Server|Node|Primary|Backup|Replica|Old|New|One|Two|Will|May|Mark|.?节点|服务器|客户端|..者)$/u;
+  /^(.|\p{Ll}[\p{L}\p{M} ]*\.?|Leader|Follower|Candidate|Learner|Client|Server|Node|Primary|Backup|Replica|Old|New|One|Two|Will|May|Mark|.?节点|服务器|客户端|..者)$/u;
 /** A character that would make a name part of a longer word. Chinese has no spaces, so its characters do not count. */
 const LETTER = '(?!\\p{sc=Han})[\\p{L}\\p{M}\\p{N}_]';
 /** Quoted text, and the two sides of `key = value`, are data. */
