@@ -3,6 +3,7 @@
 import type { Cluster } from '../engine/cluster.js';
 import { RaftError } from '../engine/error.js';
 import { MESSAGE_KIND } from '../engine/frame.js';
+import { clientName } from '../model/clients/client-name.js';
 import { recentOperations } from '../model/clients/requests.js';
 import { isMember, isVoter } from '../model/cluster/configurations.js';
 import { longestTimeoutMs } from '../model/cluster/timeouts.js';
@@ -61,7 +62,8 @@ function actionsFor(cluster: Cluster, request: BuiltInRequest, key: string): Act
 function buildRequests(cluster: Cluster, kind: 'write' | 'read', key: string): Action[] {
   const { leaders } = new Connectivity(cluster);
   const clients = recentOperations(cluster).map(({ client }) => client);
-  const [first = 'A', second = 'B'] = new Set([...clients.reverse(), 'A', 'B']);
+  const [a, b] = [clientName(cluster, 'A'), clientName(cluster, 'B')];
+  const [first = a, second = b] = new Set([...clients.reverse(), a, b]);
   const [latest, older] = leaders;
   const targets = [
     ...(older ? [{ client: second, server: older.id }] : []),

@@ -1,4 +1,5 @@
 import type { RunState } from '../../engine/run.js';
+import { clientName } from './client-name.js';
 import { recentOperations } from './requests.js';
 
 /** Reads start with another client, so that the last write stays on the stage. */
@@ -7,5 +8,6 @@ const CLIENTS = { put: ['A', 'C', 'D'], get: ['B', 'C', 'D'] } as const;
 /** The first client that waits for no answer. The stage shows only a client's latest request. */
 export function idleClient(run: RunState, operation: 'put' | 'get', preferred: string = CLIENTS[operation][0]): string {
   const waiting = recentOperations(run).filter(({ outcome }) => outcome === null);
-  return [preferred, ...CLIENTS[operation]].find((name) => waiting.every(({ client }) => client !== name)) ?? preferred;
+  const names = [preferred, ...CLIENTS[operation]].map((usual) => clientName(run, usual));
+  return names.find((name) => waiting.every(({ client }) => client !== name)) ?? clientName(run, preferred);
 }
