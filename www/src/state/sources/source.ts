@@ -142,8 +142,7 @@ async function openText(text: string, source: Source): Promise<Run> {
   if (!isTextForm(text)) {
     const parsed = parseJson(text);
     if (!isScenario(parsed)) return openRecording(text, source);
-    const isComplete = Object.keys(SCENARIO_DEFAULTS).every((key) => key in parsed);
-    return openScenario(isComplete ? text : JSON.stringify({ ...SCENARIO_DEFAULTS, ...parsed }), source);
+    return openScenario(missingDefaults(parsed).length === 0 ? text : withDefaults(parsed), source);
   }
   const cluster = await openTextForm(text, { seed: source.seed, rule: source.rule, variant: source.variant }, false);
   fromTextForm.add(cluster);
@@ -158,6 +157,13 @@ async function openRecorded(text: string, { rule }: Source): Promise<Run> {
 function isScenario(parsed: unknown): parsed is object {
   return typeof parsed === 'object' && parsed !== null && ('script' in parsed || 'cluster' in parsed);
 }
+
+/** As for the engine, a field that is `null` is missing. */
+const missingDefaults = (scenario: object): [string, unknown][] =>
+  Object.entries(SCENARIO_DEFAULTS).filter(([key]) => (Object(scenario)[key] ?? null) === null);
+
+const withDefaults = (scenario: object): string =>
+  JSON.stringify({ ...scenario, ...Object.fromEntries(missingDefaults(scenario)) });
 
 /**
  * Whether a text is in the text form. JSON starts with a bracket or a quote, after any comments. An HTML page or an
@@ -180,7 +186,7 @@ async function openInPlace(script: string, source: Source): Promise<Run> {
   if (ONE_COMMENT.test(text)) (await loadModule(import('../../model/text-form/index.js'))).refuseJoinedComment(text);
   const parsed = LINK.test(text) ? null : parseJson(text);
   if (!isScenario(parsed)) return openText(text, source);
-  return openScenario(JSON.stringify({ ...SCENARIO_DEFAULTS, ...parsed }), source);
+  return openScenario(withDefaults(parsed), source);
 }
 
 /**
