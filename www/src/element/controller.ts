@@ -3,7 +3,7 @@ import type { Player } from '../state/playback/player.js';
 import { Requests, type RequestToken } from '../state/runs/requests.js';
 import type { Notify } from '../state/runs/run-monitor.js';
 import type { Source } from '../state/sources/source.js';
-import { canAdoptSheets } from '../ui/sheet.js';
+import { canRender } from '../ui/sheet.js';
 import { languageOf, speedOf } from './attributes.js';
 import type { Kit } from './shell/look.js';
 import type { Playground, PlaygroundOptions } from './shell/playground.js';
@@ -113,7 +113,7 @@ export class Controller {
 
   /** Downloads the code and opens the first run. `keep` names a stored session that may be restored instead. */
   async start(keep: string | null = null): Promise<void> {
-    if (this.#state !== 'waiting' || !canAdoptSheets()) return;
+    if (this.#state !== 'waiting' || !canRender()) return;
     this.#state = 'starting';
     const element = this.#element;
     const tag = this.#tag;
@@ -171,7 +171,7 @@ export class Controller {
 
   /** Resolves to whether the run in `text` is shown. */
   load(text: string): Promise<boolean> {
-    if (!canAdoptSheets()) return Promise.resolve(false);
+    if (!canRender()) return Promise.resolve(false);
     this.unload();
     const shown = new Promise<boolean>((answer) => {
       this.#loaded = { text, answer };
@@ -247,7 +247,7 @@ export class Controller {
   later(work: QueuedCall['work'], giveUp = () => {}): void {
     const { playground } = this;
     if (playground && this.#isSettled) this.#call(() => work(playground));
-    else if (canAdoptSheets()) this.#queue.push({ work, giveUp });
+    else if (canRender()) this.#queue.push({ work, giveUp });
     else giveUp();
   }
 

@@ -1,4 +1,4 @@
-import { canAdoptSheets, sheetOf } from '../ui/sheet.js';
+import { canRender, sheetOf } from '../ui/sheet.js';
 import { printFallback } from './print.js';
 import size from './size.css?inline';
 
@@ -8,7 +8,7 @@ export function showPoster(element: HTMLElement): ShadowRoot {
   const slot = document.createElement('slot');
   slot.className = 'poster';
   root.replaceChildren(slot);
-  if (!canAdoptSheets()) return root;
+  if (!canRender()) return root;
   root.adoptedStyleSheets = [sheetOf(size)];
   printFallback(slot);
   return root;

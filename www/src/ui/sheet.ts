@@ -1,7 +1,11 @@
 const sheets = new Map<string, CSSStyleSheet>();
 
-/** False in jsdom, where applications run their tests. An element then only shows its children. */
-export const canAdoptSheets = (): boolean => !!globalThis.CSSStyleSheet?.prototype.replaceSync;
+/**
+ * False in jsdom, where applications run their tests. An element then only shows its children. Recent versions have style
+ * sheets but no layout, and tests often add stubs for the rest, so jsdom is recognised by its name.
+ */
+export const canRender = (): boolean =>
+  !!globalThis.CSSStyleSheet?.prototype.replaceSync && !document.defaultView?.navigator.userAgent.includes('jsdom');
 
 /** The style sheet of a text, one for all that share it; adopted, because a strict policy allows no style elements. */
 export function sheetOf(css: string): CSSStyleSheet {
