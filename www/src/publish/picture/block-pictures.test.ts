@@ -126,3 +126,12 @@ test("the manual's Figure 8 has the logs of the paper", async () => {
   ]);
   await expect(logsOf(story.split('isolate S1')[0] + ending, [3])).resolves.toEqual(['124 124 124 1 13']);
 });
+
+test('a run of nine servers and 60 writes reports its progress', async () => {
+  const writes = Array.from({ length: 60 }, (_, i) => `write k${i} = ${i}`);
+  const text = ['servers 9', 'elect S1', ...writes, '> Done.'].join('\n');
+  const stop = (line: string) => {
+    throw new Error(line);
+  };
+  await expect(picturesOf({ file: 'a.raft', fence: 0, text }, {}, stop)).rejects.toThrow(/^recording .* steps: 0%$/);
+});

@@ -5,9 +5,6 @@ import { progressLines } from '../markdown/progress.js';
 import { recordElement } from '../markdown/recorder.js';
 import { type DrawOptions, describeProblem, drawPictures, type Pictures } from './picture-renderer.js';
 
-/** Steps times servers. A sequence diagram needs all events and reads them again, so it takes some seconds from here on. */
-const LONG_SEQUENCE = 15_000;
-
 export type PictureRequest = Appearance & DrawOptions;
 
 export interface BlockPictures {
@@ -28,16 +25,8 @@ export async function picturesOf(
 ): Promise<BlockPictures> {
   const { lang, theme } = request;
   const attributes = attributesOf(block, { lang, theme: theme === 'both' ? 'light' : theme });
-  const longRun = attributes.show?.includes('sequence') ? LONG_SEQUENCE : undefined;
-  const recording = await recordElement(attributes, {
-    allEvents: false,
-    onProgress: progressLines(onProgress, longRun),
-  });
-  const { pictures, warnings } = drawPictures(
-    { attributes, recording },
-    request,
-    progressLines(onProgress, longRun, 'drawing'),
-  );
+  const recording = await recordElement(attributes, { allEvents: false, onProgress: progressLines(onProgress) });
+  const { pictures, warnings } = drawPictures({ attributes, recording }, request, progressLines(onProgress, 'drawing'));
   return {
     id: attributes.id,
     pictures,
