@@ -388,8 +388,8 @@ describe('the files of a page', () => {
   test('without the style sheet, a poster shows each view once', async () => {
     const { document } = await bake(HEAD + fence(`show ring logs sequence\n${TEXT}`));
     const shown = (view: string) => all(document, `.raft-${view} svg:not([display=none])`).length;
-    expect(['ring', 'logs', 'narrow'].map(shown)).toEqual([1, 1, 0]);
-    expect(shown('wide')).toBeGreaterThan(0);
+    expect(['ring', 'logs', 'wide'].map(shown)).toEqual([1, 1, 0]);
+    expect(shown('narrow')).toBeGreaterThan(0);
   });
 
   test("Cloudflare's Rocket Loader is told to skip the script", async () => {

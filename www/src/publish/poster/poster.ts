@@ -13,7 +13,7 @@ import { stillOf } from './moment.js';
 import { ringRoom } from './ring/ring-room.js';
 import { hasSequence, sequencePoster } from './sequence.js';
 import { statusOf } from './status.js';
-import { hiddenByDefault, svgOf } from './svg.js';
+import { hiddenByDefault, svgOf, withFluidWidths } from './svg.js';
 import { withTapTargets } from './taps.js';
 import type { Scene } from './view.js';
 import { type ViewHeights, viewsOf } from './views.js';
@@ -47,7 +47,7 @@ export function posterOf(
       heights,
     ).map((view) => {
       const [wide = '', narrow = ''] = [view, view.stacked].map((one) => one && withTapTargets(svgOf(one), one.marks));
-      return span(view.name, wide + hiddenByDefault(narrow));
+      return span(view.name, withFluidWidths(wide) + hiddenByDefault(narrow));
     });
     const sequence = hasSequence(figure) ? sequencePoster(scene, figure, heights.sequence) : '';
     return span('run', span('status', status.join(' ')) + span('views', views.join('')) + sequence);

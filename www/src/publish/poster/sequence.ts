@@ -12,7 +12,7 @@ import type { PictureProblem } from '../picture/picture-problems.js';
 import { sentences } from './alternative.js';
 import { type Block, column } from './blocks.js';
 import { LIGHT } from './colours.js';
-import { hiddenByDefault, svgOf } from './svg.js';
+import { hiddenByDefault, svgOf, withFluidWidths } from './svg.js';
 import type { Scene } from './view.js';
 
 /** A poster has one SVG for this many rows, because a printed page can end only between two of them. */
@@ -94,7 +94,8 @@ export function sequencePoster(scene: Scene, figure: FigureOptions, height: numb
     const [header, ...body] = partsOf(whole, width, scene, height);
     const rows = body.length > 0 ? `<span><span>${body.map((part) => svgOf(part)).join('')}</span></span>` : '';
     const html = `<span class="raft-${name}">${svgOf(header)}${rows}</span>`;
-    return name === 'narrow' ? hiddenByDefault(html) : html;
+    // The style sheet needs the wide layout's own width, so a page without that sheet shows the narrow one.
+    return name === 'wide' ? hiddenByDefault(html) : withFluidWidths(html);
   });
   return `<span class="raft-sequence">${layouts.join('')}</span>`;
 }

@@ -39,5 +39,12 @@ export function svgOf({ width, height, marks, alternative }: Block, font = FONT,
   return toSvg(drawing, alternative, { ...shared, 'stroke-width': '1', direction: 'ltr' }).trim();
 }
 
-/** Hides a poster's drawing for phones until the style sheet shows it, so a page without that sheet has each view once. */
+/** Hides one of a view's two drawings until the style sheet shows it, so a page without that sheet has each view once. */
 export const hiddenByDefault = (html: string): string => html.replace(/<svg[^>]*/g, '$& display="none"');
+
+/**
+ * Lets a poster's drawings shrink to their column in a page without the style sheet. Their height and `viewBox` keep them from
+ * growing. It is an attribute, because a Content-Security-Policy may forbid inline styles.
+ */
+export const withFluidWidths = (html: string): string =>
+  html.replace(/(<svg [^>]*? width=")[^"]*/g, (_, start) => `${start}100%`);
