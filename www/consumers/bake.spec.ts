@@ -123,6 +123,26 @@ test.for([1366, 390])('at %i px the page does not move while the script arrives'
   expect(problems).toEqual([]);
 });
 
+test('without its style sheet, a poster does not widen the page', async () => {
+  const views = ['ring logs caption', 'rows', 'logs', 'diagram', 'sequence'];
+  await write({ 'unstyled/index.html': HEAD + views.map((show) => fence(`show ${show}\n${TEXT}`)).join('') });
+  await bake('unstyled');
+  await write({ 'unstyled/raft/baked.css': '' });
+  const url = await serve(project.at('unstyled'));
+  const { page } = await visit(url, { viewport: { width: 390, height: 664 }, javaScriptEnabled: false });
+  await expect.poll(() => page.locator('.raft-poster:has(svg:visible)').count()).toBe(views.length);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+});
+
+test('with a heap of 256 MB, a block of 8 MB is refused, and the other pages are baked', async () => {
+  await write({ 'huge/a.html': HEAD + fence('crash S1\n'.repeat(900_000)), 'huge/b.html': HEAD + fence(TEXT) });
+  const env = { NODE_OPTIONS: '--max-old-space-size=256' };
+  await expect(project.run(project.at('node_modules/.bin/raft-playground'), ['bake', 'huge'], env)).rejects.toThrow(
+    /exit code 1\n.*a\.html: .* at most 20000 characters/s,
+  );
+  await expect(read('huge/b.html')).resolves.toContain('raft-poster');
+});
+
 test('without the engine nothing asks for it, and `--engine` adds it to a baked site', async () => {
   const blocks = [`id a\n${TEXT}`, `lang zh\nhighlight quorums vote\n${TEXT}`, 'elcet S1'];
   await write({ 'light/index.html': HEAD + blocks.map(fence).join('') });

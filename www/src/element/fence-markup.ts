@@ -19,6 +19,7 @@ const LINES = '.token-line,.ec-line,.line:not(:last-child),code:not(:last-of-typ
 interface TreeNode<Node> {
   nodeType: number;
   parentNode: Node | null;
+  nextSibling: Node | null;
   childNodes?: Iterable<Node>;
 }
 
@@ -37,6 +38,7 @@ export type Piece<Node> = [text: string, node: Node, offset: number];
 
 const TEXT_NODE = 3;
 const COMMENT_NODE = 8;
+const NUMBERS = /^\d[\d\s]*$/;
 
 /** The element that holds all lines of a block. Whatever is beside a single `code` is not part of the text. */
 export function findCodeElement<Node>(tree: Tree<Node>, pre: Node): Node {
@@ -96,9 +98,10 @@ export function findBox<Node extends TreeNode<Node>>(tree: Tree<Node>, pre: Node
   let box = findCodeElement(tree, pre);
   let hasAccessories = false;
   for (let inner = box, outer = box.parentNode; outer; inner = outer, outer = outer.parentNode) {
-    const others = [...(outer.childNodes ?? [])].filter((node) => node !== inner);
     const isGenerated = tree.closest(outer, PRE) || (tree.matches(outer, WRAPPER) && tree.closest(outer, BOX));
-    if (!isGenerated || !others.every((node) => hasNoContent(tree, node))) break;
+    if (!isGenerated) break;
+    const others = [...(outer.childNodes ?? [])].filter((node) => node !== inner);
+    if (!others.every((node) => hasNoContent(tree, node))) break;
     hasAccessories ||= others.some((node) => tree.matches(node, '*'));
     // A figure cannot take the place of a row or a cell.
     if (tree.matches(outer, `${PRE},${BOX}${hasAccessories ? ',div,figure,table' : ''}`)) box = outer;
@@ -116,14 +119,22 @@ export function findInsertionPoint<Node>(tree: Tree<Node>, box: Node): Node {
 }
 
 /** Whether this is a block's copy button, the name of its language, or its line numbers. */
-export function isAccessory<Node>(tree: Tree<Node>, node: Node): boolean {
+export function isAccessory<Node extends TreeNode<Node>>(tree: Tree<Node>, node: Node): boolean {
   const is = (selector: string, text: RegExp) => tree.matches(node, selector) && text.test(tree.text(node).trim());
   return (
     tree.matches(node, 'pre button,button[class*=copy i]') ||
     is('button:not([id],[onclick])', /^$/) ||
     is('button,[class*=copy i],[class*=lang],.toolbar-item', /^(copy( code| to clipboard)?|复制(代码)?|raft)$/i) ||
-    is(`${LINE_NUMBERS},[class*=line-num],td:has(+td pre),td:first-child pre,pre>:has(+code)`, /^\d[\d\s]*$/)
+    is(`${LINE_NUMBERS},[class*=line-num],td:has(+td pre),td:first-child pre`, NUMBERS) ||
+    (precedesCode(tree, node) && is('pre>*', NUMBERS))
   );
+}
+
+/** In `bake`, the selector `:has(+code)` would search all later siblings, and a highlighted listing has thousands. */
+function precedesCode<Node extends TreeNode<Node>>(tree: Tree<Node>, node: Node): boolean {
+  let next = node.nextSibling;
+  while (next && !tree.matches(next, '*')) next = next.nextSibling;
+  return !!next && tree.matches(next, 'code');
 }
 
 function hasNoContent<Node extends TreeNode<Node>>(tree: Tree<Node>, node: Node): boolean {

@@ -4,14 +4,17 @@ const OPTION =
   /^(show|allow|start|end|rest|loop|autoplay|compare|controls|id|scenario|variant|height|speed|theme|lang|loading|recorded|rule)(?:\s*[:=]\s*|\s+|$)(.*)/i;
 /** A line that is no option is an action or a wait, unless it is a setting, a log, a highlight or a caption. */
 const ACTION = /^(?!title|servers|version|seed|timeouts|log|highlight|button)[a-z]/i;
-const hasButton = (text: string): boolean => /^[\s\u200b]*button\b/im.test(text.normalize('NFKC'));
+/** Lines are tested one by one: over a whole text, `^\s*` takes quadratic time in a run of blank lines. */
+const linesOf = (text: string): string[] => text.split(/[\r\n]/);
+const hasLine = (text: string, start: RegExp): boolean => linesOf(text).some((line) => start.test(line));
+const hasButton = (text: string): boolean => hasLine(text.normalize('NFKC'), /^[\s\u200b]*button\b/i);
 
 /** The option lines of a text in the text form, as attributes of a figure. */
 export function optionsIn(text: string): Record<string, string> {
   const options: Record<string, string> = {};
   // In the order of the text: `>` for a caption, `r` for a rule that is switched, and `a` for any other action.
   let order = '';
-  for (const line of text.normalize('NFKC').split(/[\r\n]/)) {
+  for (const line of linesOf(text.normalize('NFKC'))) {
     const code = line.replace(/(^|\s)(#|\/\/).*|["“”'‘’\u200b]/g, '').replace(/[,、;。]/g, ' ');
     const [, word, written = ''] = OPTION.exec(code.trim()) ?? [];
     const name = word?.toLowerCase();
@@ -35,7 +38,7 @@ export function optionsIn(text: string): Record<string, string> {
   }
   if (hasButton(text)) options.allow ??= 'buttons';
   // The history that leads to given logs has no captions. Where all actions precede caption 1, a start there has nothing to play.
-  if (/^\s*logs?\b/im.test(text) && /^\s*[>＞》]\s*\S/m.test(text))
+  if (hasLine(text, /^\s*logs?\b/i) && /^[^\S\r\n]*[>＞》]\s*\S/m.test(text))
     options.start ??= /^r*a[ar]*>+$/.test(order) ? 'logs' : '1';
   return options;
 }
@@ -43,4 +46,4 @@ export function optionsIn(text: string): Record<string, string> {
 /** Whether a text has no line besides options and comments, so that the built-in `scenario` plays unchanged. */
 export const hasOnlyOptions = (text: string): boolean =>
   !hasButton(text) &&
-  text.split(/[\r\n]/).every((line) => /^\s*(#(?!v\d)|\/\/|$)/.test(line) || Object.keys(optionsIn(line)).length > 0);
+  linesOf(text).every((line) => /^\s*(#(?!v\d)|\/\/|$)/.test(line) || Object.keys(optionsIn(line)).length > 0);

@@ -46,7 +46,8 @@ export function previewer(appearance: Appearance): (file: FileBlocks) => Promise
 async function htmlOf(block: FileBlock, appearance: Appearance): Promise<string> {
   const attributes = attributesOf(block, appearance);
   const [empty] = findFigures(parseHtml('<pre class="raft"></pre>')) as [Found];
-  const { baked } = await bakeFigure({ ...empty, attributes, script: { text: block.text, lines: [] } }, [], NO_FILES);
+  const script = { text: block.text, pageLine: () => undefined };
+  const { baked } = await bakeFigure({ ...empty, attributes, script }, [], NO_FILES);
   if (!baked) return `${startTag(TAG, attributes)}</${TAG}>`;
   const recorded = DATA_URL + gzipSync(baked.recording).toString('base64');
   const styles = styleSheet([{ ...baked, html: baked.poster }]);

@@ -29,10 +29,11 @@ const TREE: Tree<AnyNode> = {
   text: (node) => (isTag(node) && node.name === 'img' ? (node.attribs.alt ?? '') : textIn(node)),
 };
 
-/** A text, and the line of the page that each of its lines is in. */
+/** A text, and its place in the page. */
 export interface Located {
   text: string;
-  lines: (number | undefined)[];
+  /** The line of the page that holds the text's line with this index. */
+  pageLine(index: number): number | undefined;
 }
 
 /** A fenced block or an element. */
@@ -57,11 +58,11 @@ export interface Block {
 
 /** In the order of the page. */
 export function findFigures(document: Document): Found[] {
-  const blocks = codeBlocks(document).filter(isMarked);
+  const blocks = new Set(codeBlocks(document).filter(isMarked));
   return all(document, `${TAG},${PRE}`).flatMap((node) => {
     // A downloaded figure that is pasted into a page has its own script.
     if (node.name === TAG) return closest(node.parent, `${TAG},.raft-file[data-checksum]`) ? [] : elementOf(node);
-    return blocks.includes(node) ? blockOf(node) : [];
+    return blocks.has(node) ? blockOf(node) : [];
   });
 }
 
@@ -84,7 +85,10 @@ export function textOfBlock(pre: Element): Located {
   const lines = readLines<AnyNode>(TREE, pre);
   return {
     text: textOf(lines).trimEnd(),
-    lines: lines.map(([piece]) => piece && linesIn(textIn(piece[1]), locationOf(piece[1]))[piece[2]]),
+    pageLine(index) {
+      const [, node, offset = 0] = lines[index]?.[0] ?? [];
+      return node && located(textIn(node), locationOf(node)).pageLine(offset);
+    },
   };
 }
 
@@ -123,14 +127,11 @@ const textIn = (node: AnyNode): string =>
     .map(({ data }) => data)
     .join('');
 
+/** Lines are counted from the end, because the parser drops a first newline. One that is written as `&#10;` ends no line of the page. */
 const located = (text: string, location: Token.Location | undefined): Located => ({
   text,
-  lines: linesIn(text, location),
+  pageLine(index) {
+    const linesAfter = text.split('\n').length - 1 - index;
+    return location && Math.max(location.startLine, location.endLine - linesAfter);
+  },
 });
-
-/** Lines are counted from the end, because the parser drops a first newline. One that is written as `&#10;` ends no line of the page. */
-function linesIn(text: string, location: Token.Location | undefined): Located['lines'] {
-  return text
-    .split('\n')
-    .map((_, at, { length }) => location && Math.max(location.startLine, location.endLine - (length - 1 - at)));
-}

@@ -7,6 +7,9 @@ import { adapter } from 'parse5-htmlparser2-tree-adapter';
 
 export { escaped, startTag } from './tags.js';
 
+/** Finds each `pre` in HTML that has not been parsed. The group is the name of its tag. */
+export const PRE_ELEMENTS = /<((?:marp-)?pre)\b.*?<\/(?:marp-)?pre>/gis;
+
 export const parseHtml = (text: string, { locations = true } = {}): Document =>
   parse(text, { treeAdapter: adapter, sourceCodeLocationInfo: locations });
 

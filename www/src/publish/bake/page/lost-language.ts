@@ -4,7 +4,7 @@ import type { Document, Element } from 'domhandler';
 import { parse } from '../../../model/text-form/parser/parse.js';
 import type { Note } from '../site.js';
 import { codeBlocks, type Found, isMarked, isOptedOut, textOfBlock } from './find.js';
-import { all, locationOf } from './html.js';
+import { all, locationOf, PRE_ELEMENTS } from './html.js';
 
 /** Nearly every figure has such a line, and little other code does. */
 const TYPICAL_LINE =
@@ -19,7 +19,7 @@ const SETTINGS: [generator: RegExp, advice: string][] = [
 
 /** A quick test of a page's HTML, so that most pages need not be parsed. */
 export function mayHaveLostBlock(html: string): boolean {
-  const blocks = html.match(/<(marp-)?pre\b.*?<\/(marp-)?pre>/gis) ?? [];
+  const blocks = html.match(PRE_ELEMENTS) ?? [];
   const linesOf = (block: string) => block.replace(/<br\b[^>]*>|<\/div>/gi, '\n').replace(/<[^>]*>/g, '');
   // A line may begin with its number.
   return blocks.some((block) => TYPICAL_LINE.test(linesOf(block).replace(/^ *\d+/gm, '')));

@@ -11,6 +11,7 @@ import { bakeFigure, type Outcome } from '../figure.js';
 import { Addresses, type Note, type Part, type Site } from '../site.js';
 import { type Block, type Found, findFigures, TAG } from './find.js';
 import { all, first, lineage, locationOf, matches } from './html.js';
+import { refuseHugeBlocks } from './huge-blocks.js';
 import { lostBlocks, mayHaveLostBlock } from './lost-language.js';
 import { lostLinks } from './lost-links.js';
 import { canSplice, type Edit, type PageSource, readPage } from './page-source.js';
@@ -54,6 +55,7 @@ export interface PagePlan {
 export async function planPage(path: string, bytes: Uint8Array, site: Site): Promise<PagePlan | undefined> {
   const roughly = new TextDecoder(utf16Of(bytes) ?? 'utf-8').decode(bytes);
   if (!MARK.test(roughly) && !mayHaveLostBlock(roughly)) return undefined;
+  refuseHugeBlocks(roughly);
   const { source, document } = readPage(bytes);
   if (first(document, 'head>meta[name=raft-playground-file]')) return undefined;
   const addresses = new Addresses(site, path, first(document, 'base[href]')?.attribs.href);
@@ -172,7 +174,7 @@ function noteOf(kind: Note['kind'], { node, script, attributes }: Found, message
   const written = script?.text.split('\n')[at]?.trim();
   if (!written) return { kind, line: start, message: prefix && !script ? `${attributes.src}: ${message}` : message };
   const quoted = `\n  line ${number} of the figure: ${written.slice(0, 100)}`;
-  return { kind, line: script?.lines[at] ?? start, message: message.slice(prefix.length) + quoted };
+  return { kind, line: script?.pageLine(at) ?? start, message: message.slice(prefix.length) + quoted };
 }
 
 function replacing(location: { startOffset: number; endOffset: number } | undefined, html: string): Edit {
