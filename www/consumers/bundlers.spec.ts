@@ -1,4 +1,4 @@
-// Each bundler as it comes: no configuration file, and no option that concerns the package.
+// Each bundler as it comes. Only Rolldown needs a setting that concerns the package.
 
 import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -51,6 +51,18 @@ test('esbuild: one classic script, split modules, and a bundle for Node', async 
   await bundle('--outfile=server.cjs', '--platform=node', '--target=node20');
   const code = "require('./server.cjs'); useLibrary().then(({ verdict }) => console.log(verdict))";
   await expect(project.run(process.execPath, ['--input-type=commonjs', '--eval', code])).resolves.toBe('violated\n');
+});
+
+test('Rolldown: a page, and a bundle for Node', async () => {
+  const project = await Project.with(['rolldown@1.6.0'], 'page');
+  const config = "export default { input: 'main.js', experimental: { importAttributes: true } };";
+  await writeFile(project.at('rolldown.config.js'), config);
+  await project.tool('rolldown', '-c', '--dir', 'page');
+  await expectAppToWork(await serve(await addPage(project, 'page', 'module')));
+  await project.tool('rolldown', '-c', '--dir', 'server', '--platform', 'node');
+  const code = "await import('./server/main.js'); console.log(JSON.stringify(await useLibrary()))";
+  const printed = await project.run(process.execPath, ['--input-type=module', '--eval', code]);
+  expect(JSON.parse(printed)).toEqual({ hasLeader: true, role: 'follower', verdict: 'violated' });
 });
 
 test('Astro: dev and build', async () => {
