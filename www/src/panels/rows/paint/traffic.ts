@@ -6,7 +6,7 @@ import type { PacketLook, Sign } from '../facts/traffic.js';
 import type { Rail } from '../layout/rail.js';
 import type { Routes } from '../layout/routes.js';
 import { groupsOf } from '../lists.js';
-import type { Canvas } from './canvas.js';
+import type { Canvas, Paint } from './canvas.js';
 
 export const RAIL_STROKE_PX = 1.5;
 /** A rail is faint, and has no arrowhead, if its message is routine or its link is cut. */
@@ -52,11 +52,13 @@ export function paintTraffic(canvas: Canvas, routes: Routes): void {
   for (const { look, x, y } of routes.packets) paintPacket(canvas, look, x, y);
 }
 
-export function paintPacket(canvas: Canvas, { colour, sign, isHighlighted }: PacketLook, x: number, y: number): void {
+export function paintPacket(canvas: Canvas, look: PacketLook, x: number, y: number): void {
+  const { colour, sign, isHighlighted, isHollow } = look;
   if (isHighlighted) canvas.dot(x, y, PACKET_RADIUS.highlight, { stroke: 'accent', strokeWidth: 1.5 });
   if (sign) {
-    canvas.dot(x, y, PACKET_RADIUS.signed, { fill: colour, stroke: 'surface' });
-    canvas.path(`M${n(x)} ${n(y)}${SIGN_PATHS[sign]}`, { stroke: 'on-role', strokeWidth: 1.3 });
+    const paint: Paint = isHollow ? { fill: 'surface', stroke: colour } : { fill: colour, stroke: 'surface' };
+    canvas.dot(x, y, PACKET_RADIUS.signed, paint);
+    canvas.path(`M${n(x)} ${n(y)}${SIGN_PATHS[sign]}`, { stroke: isHollow ? colour : 'on-role', strokeWidth: 1.3 });
   } else canvas.dot(x, y, PACKET_RADIUS.routine, { fill: colour, fillOpacity: 0.45 });
 }
 
