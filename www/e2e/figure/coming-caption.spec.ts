@@ -226,3 +226,16 @@ test.for([
   await tick();
   await expect(line()).resolves.toBe(expected);
 });
+
+test('the dots are seen on a caption whose background is the accent colour', async () => {
+  const { page, figure, press } = await open('start="1"');
+  await page.addStyleTag({ content: '::part(caption) { background: var(--raft-accent); color: white }' });
+  await press('Next');
+  const dots = figure.locator('.coming-dots');
+  await dots.waitFor();
+  const clip = (await dots.boundingBox()) ?? undefined;
+  const pixels = async () => (await page.screenshot(clip && { clip })).toString('base64');
+  const withDots = await pixels();
+  await dots.evaluate((node) => node.style.setProperty('visibility', 'hidden'));
+  await expect.poll(pixels).not.toBe(withDots);
+});
