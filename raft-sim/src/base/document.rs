@@ -146,7 +146,11 @@ impl<'a> Object<'a> {
 
     /// A field that must be there.
     pub(crate) fn required<T: FromJson>(&mut self, key: &'static str) -> Result<T, SimError> {
-        self.optional(key)?.ok_or_else(|| self.missing(key))
+        self.optional(key)?.ok_or_else(|| {
+            // A null is a wrong value, and the type's own error says what is needed instead.
+            let wrong = self.fields.get(key).and_then(|null| T::from_json(null).err());
+            wrong.map_or_else(|| self.missing(key), |error| error.at(key))
+        })
     }
 
     /// The error for a missing field. If another field looks like a misspelling of it, that one is blamed.

@@ -26,6 +26,15 @@ fn parse(document: &Value) -> Result<Scenario, SimError> {
     Scenario::parse(&document.to_string())
 }
 
+/// Goal: a required field that is null is not called missing.
+#[test]
+fn a_null_is_named() {
+    let mut document = good();
+    document["title"] = Value::Null;
+    let message = parse(&document).unwrap_err().to_string();
+    assert!(message.contains("title") && message.contains("not null"), "{message}");
+}
+
 /// Goal: each mistake in a scenario is refused with its code and the path where it stands.
 #[test]
 fn bad_scenarios_name_the_path() {

@@ -35,6 +35,22 @@ fn jsonl_goes_round() {
     assert_eq!(History::parse(&history.to_jsonl()).unwrap(), history);
 }
 
+/// Goal: the JSON lines of a history are also read as the items of one array, and errors name the line of the file.
+#[test]
+fn jsonl_is_read_as_an_array() {
+    let history = everything();
+    let text = history.to_jsonl();
+    let lines: Vec<_> = text.lines().collect();
+    let array = |items: &[&str], separator| format!("[{}]", items.join(separator));
+    for separator in [",", ",\n"] {
+        assert_eq!(History::parse(&array(&lines, separator)).unwrap(), history);
+    }
+    let repeated = History::parse(&array(&[lines[0], lines[1], lines[1]], ",\n\n")).unwrap_err().to_string();
+    assert!(repeated.contains("line 5") && repeated.contains("another operation"), "{repeated}");
+    let headless = History::parse(&array(&lines[1..], ",")).unwrap_err().to_string();
+    assert!(headless.contains("must be a header"), "{headless}");
+}
+
 /// Goal: what is written as EDN is read back as it was, but for times, which keep their order, and a client whose calls
 /// overlap or who lost an answer goes on as another process.
 #[test]

@@ -1,5 +1,6 @@
-//! Jepsen's events as JSON: an array of objects, or one object after another.
+//! Jepsen's events as JSON: an array of objects, or one object after another. Also `history-jsonl` as an array.
 
+use std::collections::BTreeMap;
 use std::fmt::{self, Formatter};
 
 use serde::Deserializer as _;
@@ -7,20 +8,20 @@ use serde::de::{Error as _, MapAccess, SeqAccess, Visitor};
 use serde_json::Deserializer;
 use serde_json::value::RawValue;
 
-use super::super::jsonl::in_line;
+use super::super::history::{History, Ids};
+use super::super::jsonl::{in_line, parse_header, read_carefully};
 use super::event::Event;
 use super::form::{Form, LARGE_SEQUENCE, MAX_ITEMS, MAX_NESTING};
 use super::pairing::Pairing;
+use super::{FileFormat, HistoryFile, Location, ReadOptions, no_operations};
 use crate::base::document::syntax_error;
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::reasons;
 
 pub(super) fn read(text: &str, pairing: &mut Pairing) -> Result<(), SimError> {
-    let (mut offset, mut line) = (0, 0);
+    let mut line_of = line_finder(text);
     let mut add = |item: &RawValue| {
-        let start = item.get().as_ptr().addr() - text.as_ptr().addr();
-        line += text[offset..start].matches('\n').count();
-        offset = start;
+        let line = line_of(item);
         pairing.add(&event(item, line).map_err(|error| in_line(line, error))?)
     };
     let added = if text.trim_start().starts_with('[') {
@@ -30,6 +31,43 @@ pub(super) fn read(text: &str, pairing: &mut Pairing) -> Result<(), SimError> {
     };
     // A field has no colon in JSON.
     added.map_err(|error| SimError { path: error.path.map(|path| path.replace(": :", ": ")), ..error })
+}
+
+/// Reads the lines of `history-jsonl` as the items of one array.
+pub(super) fn read_array(text: &str, options: &ReadOptions) -> Result<HistoryFile, SimError> {
+    let mut line_of = line_finder(text);
+    let mut header: Option<History> = None;
+    let (mut ids, mut locations) = (Ids::default(), Vec::new());
+    for_each_item(text, |item| {
+        let line = line_of(item);
+        let Some(history) = &mut header else {
+            return options.apply(header.insert(parse_header(item.get()).map_err(|error| in_line(line, error))?));
+        };
+        let operation = read_carefully(item.get(), history.model).map_err(|error| in_line(line, error))?;
+        ids.add(operation.id).map_err(|error| in_line(line, error))?;
+        history.operations.push(operation);
+        locations.push(Location::on_line(line));
+        Ok(())
+    })?;
+    let history = header.ok_or_else(no_operations)?;
+    Ok(HistoryFile {
+        history,
+        format: FileFormat::Jsonl,
+        locations,
+        warnings: Vec::new(),
+        client_names: BTreeMap::new(),
+    })
+}
+
+/// Returns a function that gives the line of an item, from 0. It must get the items of `text` in their order.
+fn line_finder(text: &str) -> impl FnMut(&RawValue) -> usize {
+    let (mut offset, mut line) = (0, 0);
+    move |item| {
+        let start = item.get().as_ptr().addr() - text.as_ptr().addr();
+        line += text[offset..start].matches('\n').count();
+        offset = start;
+        line
+    }
 }
 
 fn event(item: &RawValue, line: usize) -> Result<Event<'_>, SimError> {

@@ -149,6 +149,7 @@ impl HistoryFile {
         let format = format?;
         let (mut pairing, mut header) = (Pairing::default(), None);
         match format {
+            FileFormat::Jsonl if text.trim_start().starts_with('[') => return json::read_array(text, options),
             FileFormat::Jsonl => return jsonl::parse(text, options),
             FileFormat::Edn => {
                 header = edn_header(text)?;
@@ -241,7 +242,11 @@ impl FileFormat {
         if inner.strip_prefix('{').is_some_and(|fields| fields.trim_start().starts_with('"')) {
             let has_header = start.lines().next().is_some_and(|line| line.contains("\"history\""));
             let has_process = text.contains("process\"");
-            let is_own = start.starts_with('{') && (has_header || !has_process);
+            let is_own = if start.starts_with('{') {
+                has_header || !has_process
+            } else {
+                start.starts_with('[') && !has_process && (text.contains("\"history\"") || text.contains("\"call\""))
+            };
             return Ok(if is_own { Self::Jsonl } else { Self::JepsenJson });
         }
         // A log line can begin with a bracket too, and a comment in a table with `# `.
