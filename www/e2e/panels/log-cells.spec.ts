@@ -83,8 +83,9 @@ test('a playable figure shows the last commands of long logs, and where a shorte
   await expect.poll(() => page.locator('[data-at^="3:"] .log-note').allTextContents()).toEqual(['← ends at 11']);
 });
 
-test('a figure that highlights an old entry shows as many entries as fit', async () => {
+test('a figure that highlights an old entry shows the commands of its neighbours', async () => {
   const page = await openFigure(LONG_LOGS, { highlight: '#2' });
-  await expect.poll(() => page.locator('[data-at^="1:"] .entry-term').count()).toBeGreaterThan(8);
+  const neighbours = ['no-op', 'x=1', 'x=2', 'x=3', 'x=4', 'x=5', 'x=6', 'x=7'];
+  await expect.poll(async () => (await commandsOf(page, 1)).slice(0, neighbours.length)).toEqual(neighbours);
   await expect.poll(() => page.locator('.log-note').count()).toBe(0);
 });

@@ -79,7 +79,7 @@ test('a removed server is called removed in the logs, and its links show only if
 });
 
 test('the rows of seven logs grow with the window', async () => {
-  const { element, page } = await openSandbox(site, 1920, 660, 7);
+  const { element, page } = await openSandbox(site, 1920, 540, 7);
   const height = async () => (await boxOf(element.getByRole('rowheader', { name: 'S7' }).first())).height;
   await expect.poll(height).toBeLessThan(21);
   await page.setViewportSize({ width: 1920, height: 1000 });
