@@ -9,8 +9,8 @@ type Figure = HTMLElementTagNameMap['raft-playground'];
 
 const site = useSite();
 
-/** A figure draws its text once in this time. */
-const TICK_MS = 112;
+/** A figure draws its text at least once in this time: at the first frame after 100 ms, wherever the frames fall. */
+const TICK_MS = 128;
 const MAX_TICKS = 300;
 const story = (first = 'S1 leads.', second = 'S1 crashes, and S2 takes over.') =>
   `servers 3; elect S1; > ${first}; crash S1; elect S2; > ${second}; write x = 1; > S2 commits x = 1.`;
