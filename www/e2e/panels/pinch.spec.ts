@@ -7,13 +7,21 @@ import { slide } from '../support/pointing.js';
 import { middleOf, PHONE } from '../support/stage-moves.js';
 
 const site = useSite();
+const GESTURE_SECONDS = 1;
+const STEP_SECONDS = 0.03;
 
 /** Moves two fingers, from `from` to `to` pixels to either side of a point on the screen. */
 async function pinch(page: Page, { x, y }: { x: number; y: number }, from: number, to: number): Promise<void> {
   const session = await page.context().newCDPSession(page);
+  // The events say that the fingers rested before they were lifted. Otherwise the browser may fling the view to the page's edge.
+  const began = Date.now() / 1000 - GESTURE_SECONDS;
   for (let step = 0; step <= 12; step++) {
     const touchPoints = [-1, 1].map((side, id) => ({ id, x: x + side * (from + ((to - from) * step) / 12), y }));
-    await session.send('Input.dispatchTouchEvent', { type: step === 0 ? 'touchStart' : 'touchMove', touchPoints });
+    await session.send('Input.dispatchTouchEvent', {
+      type: step === 0 ? 'touchStart' : 'touchMove',
+      touchPoints,
+      timestamp: began + step * STEP_SECONDS,
+    });
   }
   await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
 }
