@@ -201,3 +201,10 @@ test('the first puzzle names the servers that have a move, and has no empty logs
   await tap(server(page, 3));
   await expect.poll(() => page.getByRole('menuitem').allInnerTexts()).toEqual(['No move here now. Try S1 or S2.']);
 });
+
+test('in a narrow and low window, the first puzzle opens with all its servers in view', async () => {
+  const viewport = { width: 810, height: 660 };
+  const { page } = await site.visit(`challenges.html${challengeHash('tie-the-vote')}`, { viewport });
+  const bottomOf = (id: number) => server(page, id).evaluate((node) => node.getBoundingClientRect().bottom);
+  for (const id of [1, 2, 3, 4]) await expect.poll(() => bottomOf(id)).toBeLessThan(viewport.height);
+});
