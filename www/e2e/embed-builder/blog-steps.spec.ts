@@ -17,6 +17,12 @@ const otherHost = useBlog();
 const PHONE = { width: 390, height: 664 };
 const CLIPBOARD = { permissions: ['clipboard-read', 'clipboard-write'] };
 
+/** The manual prints the iframe once, and its steps link to it. The dialog has the code in the step itself. */
+const LINKED_STEPS: Record<string, unknown> = {
+  'Paste the iframe.': expect.stringMatching(/^Paste this into the (post|page)/),
+  '粘贴 iframe 代码。': expect.stringMatching(/^把这段代码粘贴到(文章|页面)中/),
+};
+
 const builder = (id: string) =>
   `embed-builder.html#${new URLSearchParams({ script: `id ${id}\nstart 1\nrest 1\nelect S1\n> Elected.` })}`;
 const downloadButton = (page: Page) => page.getByRole('button', { name: /^(Download as one|下载为单个)/ });
@@ -98,7 +104,8 @@ test.for(['en', 'zh'] as const)('on a phone, the steps in %s fit the width and m
     const inManual = await manual
       .locator(`xpath=//h2[.="${name[language]}"]/following-sibling::ol[1]/li/p`)
       .allInnerTexts();
-    await expect.poll(() => dialog.locator('li:not(:has(label)), li > label').allInnerTexts()).toEqual(inManual);
+    const steps = inManual.map((step) => LINKED_STEPS[step] ?? step);
+    await expect.poll(() => dialog.locator('li:not(:has(label)), li > label').allInnerTexts()).toEqual(steps);
   }
   await expect.poll(() => faults(page)).toEqual([]);
 });
