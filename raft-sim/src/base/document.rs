@@ -49,7 +49,15 @@ pub(crate) trait FromJson: Sized {
 /// Reads a document of at most `limit` bytes. It may have comments and trailing commas.
 pub(crate) fn parse<T: FromJson>(json: &str, limit: usize) -> Result<T, SimError> {
     check_size(json, limit)?;
-    T::from_json(&json_value(&strip_jsonc(json))?)
+    let plain = strip_jsonc(json);
+    T::from_json(&json_value(&plain).map_err(|error| fence_error(&plain).unwrap_or(error))?)
+}
+
+/// The error for a document that was copied together with its Markdown code fence.
+fn fence_error(json: &str) -> Option<SimError> {
+    let is_fence = |line: &str| ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence));
+    let line = json.lines().position(is_fence)? + 1;
+    Some(reasons::not_json("remove the Markdown code fence", line, 1))
 }
 
 /// Refuses a document of more than `limit` bytes.

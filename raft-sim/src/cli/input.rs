@@ -10,6 +10,14 @@ const TEXT_FORM_COMMANDS: [&str; 12] =
     ["servers", "scenario", "elect", "timeout", "write", "read", "partition", "isolate", "crash", "rule", "wait", ">"];
 const TEXT_FORM: &str = "this is a scenario in the text form; convert it with \
                          `npx raft-playground compile FILE > scenario.json`, and give that file to raft-sim run";
+/// The first bytes of a compressed file, with the name of its format.
+const COMPRESSED: [(&[u8], &str); 5] = [
+    (b"\x1f\x8b", "gzip"),
+    (b"PK\x03\x04", "zip"),
+    (b"\x28\xb5\x2f\xfd", "zstd"),
+    (b"\xfd7zXZ", "xz"),
+    (b"BZh91AY&SY", "bzip2"),
+];
 
 /// Whether a path is `-`, which means stdin or stdout.
 pub(super) fn is_stdio(path: &Path) -> bool {
@@ -59,6 +67,10 @@ pub(super) fn read_bytes(path: &Path, max_bytes: usize) -> io::Result<Vec<u8>> {
     }
     if bytes.len() > max_bytes {
         return Err(too_large());
+    }
+    if let Some((_, format)) = COMPRESSED.iter().find(|(start, _)| bytes.starts_with(start)) {
+        let message = format!("the file is compressed ({format}); decompress it first");
+        return Err(io::Error::new(ErrorKind::InvalidData, message));
     }
     match bytes.as_slice() {
         [0xFF, 0xFE, rest @ ..] => decode_utf16(rest, u16::from_le_bytes).map(String::into_bytes),

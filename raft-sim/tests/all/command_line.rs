@@ -224,6 +224,39 @@ fn utf_16_is_read() {
     }
 }
 
+/// Goal: every command says that its input is compressed, and does not blame its contents.
+#[test]
+fn a_compressed_file_is_named_as_such() {
+    let files: [(&[u8], &str); 5] = [
+        (b"\x1f\x8b\x08\0\0\0\0\0\0\x03", "gzip"),
+        (b"PK\x03\x04\x14\0", "zip"),
+        (b"\x28\xb5\x2f\xfd\x04\x58", "zstd"),
+        (b"\xfd7zXZ\0", "xz"),
+        (b"BZh91AY&SY\xc1", "bzip2"),
+    ];
+    for (bytes, format) in files {
+        for line in ["check -", "run -", "replay -"] {
+            let outcome = pipe(line, bytes);
+            let said = outcome.stdout + &outcome.stderr;
+            assert!(said.contains(&format!("compressed ({format})")), "{line}: {said}");
+            assert_eq!(outcome.code, pipe(line, b"\x01").code, "{line}");
+        }
+    }
+}
+
+#[test]
+fn a_markdown_fence_around_a_scenario_is_named() {
+    let scenario = std::fs::read_to_string(format!("{ROOT}/scenarios/first-election.json")).unwrap();
+    for (text, line) in [
+        (format!("```json\n{scenario}```\n"), 1),
+        (format!("Try this:\n\n~~~\n{scenario}~~~\n"), 3),
+        (format!("{scenario}```\n"), scenario.lines().count() + 1),
+    ] {
+        let error = pipe("run -", text.as_bytes()).stderr;
+        assert!(error.contains(&format!("remove the Markdown code fence at line {line} ")), "{error}");
+    }
+}
+
 #[test]
 fn completions_know_commands_and_names() {
     let script = run("completions bash").stdout;

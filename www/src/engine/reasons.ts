@@ -13,6 +13,7 @@ export const ENGINE = {
     'the debug engine is missing at {url}: run `npx raft-playground copy DIR --debug`, or pass its address as `debugWasm`',
   ],
   notLoaded: ['loadFailed', '{name} could not be loaded: {cause}'],
+  compressedHistory: ['invalidHistory', 'the history is compressed ({format}); decompress it first'],
   noSuchServer: ['unknownServer', 'there is no server {server}; they are 1 to {count}'],
   linkVersion: ['unsupportedLink', 'this link does not begin with {prefix}; it was made by another version'],
   linkTooLong: ['badLink', 'this link is too long'],

@@ -2,7 +2,7 @@
 // it ends.
 
 import { createGlue, type Glue, type Judging, type Sweeping } from '../../generated/workshop-glue.js';
-import { decodeText, readText, utf16Of } from '../../util/decode.js';
+import { compressionOf, decodeText, readText, utf16Of } from '../../util/decode.js';
 import { failureOf } from '../error.js';
 import { instantiate } from '../loading/load.js';
 import { engineError } from '../reasons.js';
@@ -127,6 +127,8 @@ function* textOf(file: string | Blob, name: string): Generator<undefined, string
 function* utf8Of(file: string | Blob, name: string): Generator<undefined, Uint8Array> {
   if (typeof file === 'string') return new TextEncoder().encode(file);
   const bytes = new Uint8Array(yield* loaded(file.arrayBuffer(), name));
+  const format = compressionOf(bytes);
+  if (format) throw failureOf(engineError('compressedHistory', { format }));
   return utf16Of(bytes) ? new TextEncoder().encode(decodeText(bytes)) : bytes;
 }
 

@@ -1,6 +1,7 @@
 // The workshop without a worker: verdicts, numbers and errors. `www/e2e/lab/workshop.spec.ts` sees it in a page.
 
 import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
 import { Cluster, EXPORT_FORMATS } from '../../engine.js';
 import {
@@ -77,6 +78,13 @@ test('a violation names the lines and indexes of the file', async () => {
   const [level] = (await workshop.check(history('named-processes.edn'), 'linearizable')).levels;
   expect(level?.words).toContain('line 7, :index 25 (client bob reads 1 from r)');
   expect(level?.locations.at(-1)).toEqual({ id: 2, line: 7, index: 25, returnLine: 8, returnIndex: 26 });
+});
+
+test('a compressed history is refused as such', async () => {
+  const file = new Blob([gzipSync(history('starts-at-zero.edn'))]);
+  const refusal = { code: 'invalidHistory', message: expect.stringContaining('is compressed (gzip)') };
+  expect(await error(() => workshop.check(file))).toMatchObject(refusal);
+  expect(await error(() => workshop.readHistory(file))).toMatchObject(refusal);
 });
 
 test('the initial value and the model are options, and a file may be UTF-16', async () => {

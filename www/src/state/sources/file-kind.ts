@@ -5,7 +5,9 @@ const TRACE_FORMAT = 'raft-playground-trace';
 export type FileKind = 'recording' | 'recordedRun' | 'scenario' | 'trace' | 'history';
 
 /** What a file contains, or why it cannot be opened. */
-export type Detected = { is: FileKind | 'textForm' | 'foreign' | 'emptyFile' } | { is: 'notJson'; why: string };
+export type Detected =
+  | { is: FileKind | 'textForm' | 'foreign' | 'emptyFile' | 'fenced' }
+  | { is: 'notJson'; why: string };
 
 /** Traces and histories can be very long, so they are recognized by this many characters and parsed in the worker. */
 const HEAD_LENGTH = 64 << 10;
@@ -14,6 +16,8 @@ const RUN_FORMAT = /"format"\s*:\s*"raft-playground-run"/;
 const JSON_START = /^\s*(\/[/*]|(\[\s*)?\{\s*["/])/;
 /** A field of Jepsen's JSON, or the header or an operation of `history-jsonl`. */
 const JSON_HISTORY = /["/:]process"\s*:|"type"\s*:\s*"history"|"call"\s*:\s*\d/;
+/** A JSON object in a Markdown code fence. */
+const FENCED_JSON = /^[ \t]*(```|~~~).*\r?\n\s*(\/[/*]|\{\s*["/])/m;
 /** Line starts that are typical of the text form. */
 const TEXT_FORM = /^\s*(>|(servers|scenario|elect|timeout|write|read|partition|isolate|crash|rule|wait)\s)/im;
 /** Syntax that only JSON and histories have. */
@@ -29,6 +33,9 @@ export function detectKind(name: string, text: string): Detected {
   if (TRACE_START.test(head)) return { is: 'trace' };
   if (isRecordedRun(text)) return { is: 'recordedRun' };
   if ((/\.raft$/i.test(name) || TEXT_FORM.test(head)) && !NOT_TEXT_FORM.test(head)) return { is: 'textForm' };
+  // The reader of histories skips a fence.
+  if (FENCED_JSON.test(head) && !JSON_START.test(head) && !JSON_HISTORY.test(head) && !head.includes(':invoke'))
+    return { is: 'fenced' };
   const isJson = JSON_START.test(head) || (/\.jsonc?$/i.test(name) && !head.includes(':invoke'));
   if (!isJson || JSON_HISTORY.test(head)) return { is: 'history' };
   try {

@@ -2,7 +2,7 @@ import { MAX_JSON } from '../../engine/arguments.js';
 import type { Run } from '../../engine/run.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { HistoryFile } from '../../model/clients/history-file.js';
-import { readText } from '../../util/decode.js';
+import { compressionOf, decodeText } from '../../util/decode.js';
 import { errorText, loadModule } from '../failure.js';
 import { detectKind } from './file-kind.js';
 import { openSource, type Source } from './source.js';
@@ -31,14 +31,18 @@ export async function openFile(file: File, t: PanelStrings): Promise<OpenedRun |
   const words = t.share;
   const { name, size } = file;
   if (size > MAX_FILE) throw new Error(words.tooLarge(name, size, MAX_FILE));
-  const text = await readText(file).catch(() => {
+  const contents = await file.arrayBuffer().catch(() => {
     throw new Error(words.unreadable(name));
   });
+  const bytes = new Uint8Array(contents);
+  const compression = compressionOf(bytes);
+  if (compression) throw new Error(words.compressed(name, compression));
+  const text = decodeText(bytes);
   const kind = detectKind(name, text);
   if (kind.is !== 'trace' && kind.is !== 'history' && kind.is !== 'recordedRun' && size > MAX_RUN)
     throw new Error(words.tooLarge(name, size, MAX_RUN));
   if (kind.is === 'notJson') throw new Error(words.notJson(name, kind.why));
-  if (kind.is === 'foreign' || kind.is === 'emptyFile') throw new Error(words[kind.is](name));
+  if (kind.is === 'foreign' || kind.is === 'emptyFile' || kind.is === 'fenced') throw new Error(words[kind.is](name));
   try {
     if (kind.is === 'history') return await openHistory(text, name, t);
     if (kind.is === 'trace') return await openTrace(text, name, t);

@@ -1,0 +1,37 @@
+import { gzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { en } from '../../i18n/en/index.js';
+import { withPanelWords } from '../../i18n/index.js';
+import { zh } from '../../i18n/zh/index.js';
+import { detectKind } from './file-kind.js';
+import { openFile } from './files.js';
+
+const SCENARIO = '{\n  "version": 5, "id": "x", "title": "X", "cluster": { "servers": 3 }, "script": []\n}';
+const HISTORY = '{"process":0,"type":"invoke","f":"write","value":3}\n{"process":0,"type":"ok","f":"write","value":3}';
+const FENCE = '```';
+
+const open = async (name: string, contents: BlobPart, language = en) =>
+  openFile(new File([contents], name), await withPanelWords(language));
+
+test.for([
+  ['gzip', gzipSync(HISTORY)],
+  ['zip', Buffer.from('504b03041400', 'hex')],
+  ['zstd', Buffer.from('28b52ffd0458', 'hex')],
+  ['xz', Buffer.from('fd377a585a00', 'hex')],
+  ['bzip2', Buffer.from('BZh91AY&SY')],
+] as const)('a file in %s is refused as compressed', async ([format, bytes]) => {
+  await expect(open('history', bytes)).rejects.toThrow(`history is compressed (${format})`);
+  await expect(open('history', bytes, zh)).rejects.toThrow(`是压缩文件（${format}）`);
+});
+
+test.for([
+  ['a.json', `${FENCE}json\n${SCENARIO}\n${FENCE}\n`],
+  ['a.md', `Try this:\r\n\r\n~~~\r\n${SCENARIO}\r\n~~~\r\n`],
+] as const)('the message about %s names its Markdown fence', async ([name, text]) => {
+  await expect(open(name, text)).rejects.toThrow(`${name} has JSON inside a Markdown code fence`);
+});
+
+test('a history may have a fence, and a scenario may have one in a comment', () => {
+  expect(detectKind('a.json', `${FENCE}json\n${HISTORY}\n${FENCE}`)).toEqual({ is: 'history' });
+  expect(detectKind('a.json', `/*\n${FENCE}json\n{"a":1}\n${FENCE}\n*/${SCENARIO}`)).toEqual({ is: 'scenario' });
+});
