@@ -9,9 +9,10 @@ on:
 permissions:
   contents: read
 
+# A running deployment finishes. Of the pushes that wait for it, only the newest is deployed.
 concurrency:
   group: pages
-  cancel-in-progress: true
+  cancel-in-progress: false
 
 jobs:
   test:

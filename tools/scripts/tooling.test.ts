@@ -41,8 +41,9 @@ test('CI sets no variable of Cargo or Rust, since a newcomer has none', () => {
     expect(read(file), file).not.toMatch(/\b(CARGO_|RUST)[A-Z_]+/);
 });
 
-test('a deployment waits for the tests', () => {
-  const { jobs } = parse(read('.github/workflows/deploy.yml'));
+test('a deployment waits for the tests, and a later push does not cancel it', () => {
+  const { jobs, concurrency } = parse(read('.github/workflows/deploy.yml'));
+  expect(concurrency).toEqual({ group: 'pages', 'cancel-in-progress': false });
   expect(jobs.deploy.needs).toEqual(['test', 'build']);
   expect(jobs.test.uses).toBe('./.github/workflows/test.yml');
   const gate = ['npm test', 'npm run test:ci'];
