@@ -1,4 +1,4 @@
-// The script of the manual's pages: the search dialog. tools/scripts/docs/layout.mjs has the markup.
+// The script of the manual's pages: the search dialog, and moved headings. tools/scripts/docs/layout.mjs has the markup.
 
 import './docs.css';
 import { hasModifier, isComposing } from '../src/util/key-event.js';
@@ -42,6 +42,16 @@ dialog.addEventListener('keydown', (event) => {
 // On a wide screen the list of pages scrolls by itself.
 const pages = document.querySelector('#pages') as HTMLElement;
 pages.scrollTop = (pages.querySelector<HTMLElement>('[aria-current]')?.offsetTop ?? 0) - pages.clientHeight / 2;
+
+followMovedHeading();
+addEventListener('hashchange', followMovedHeading);
+
+/** The old address is replaced, so that Back does not return to it. */
+function followMovedHeading(): void {
+  const moved = [...document.querySelectorAll<HTMLAnchorElement>('a.moved')];
+  const link = moved.find(({ id }) => location.hash === `#${encodeURIComponent(id)}`);
+  if (link) location.replace(link.href);
+}
 
 function open(): void {
   dialog.showModal();

@@ -16,6 +16,7 @@ import { openCluster } from '../../../www/testing/open-cluster.js';
 import { at } from '../build/paths.mjs';
 import { RUST_VERSION } from '../build/prerequisites.mjs';
 import { runTool } from '../build/run.mjs';
+import { checkMovedHeadings, movedHeadings } from './moved-headings.mjs';
 import { manualPages } from './pages.mjs';
 import { blogsReference } from './reference/blogs.mjs';
 import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from './source.mjs';
@@ -42,16 +43,38 @@ test('every relative link names a file that exists, and a heading in it', () => 
   expect(broken).toEqual([]);
 });
 
-test.each(RELEASES.slice(3))('every heading of %s still has its address', (release) => {
-  const released: Record<string, string> = JSON.parse(fixture(release, 'anchors.json'));
-  const lost = Object.entries(released).flatMap(([file, anchors]) => {
-    const { ids } = linksOf(htmlOf(file));
+test.each(RELEASES.slice(3))('every heading of the manual of %s still has its address', (release) => {
+  const { 'README.md': _, ...released }: Record<string, string> = JSON.parse(fixture(release, 'anchors.json'));
+  const [pages, moved] = [manualPages(), movedHeadings()];
+  const lost = Object.entries(released).flatMap(([source, anchors]) => {
+    const { ids } = linksOf(htmlOf(source));
+    const movedIds = moved[pages.find((page) => page.source === source)?.file ?? ''] ?? {};
     return anchors
       .split(' ')
-      .filter((id) => !ids.has(id))
-      .map((id) => `${file}#${id}`);
+      .filter((id) => !ids.has(id) && !(id in movedIds))
+      .map((id) => `${source}#${id}`);
   });
   expect(lost).toEqual([]);
+});
+
+test.for([
+  [{ 'a.html': { old: 'b.html#gone' } }, 'a.html#old leads to b.html#gone, which is no heading'],
+  [{ 'a.html': { old: '#two' } }, 'a.html#old leads to #two, which is no heading'],
+  [{ 'a.html': { old: 'c.html#two' } }, 'a.html#old leads to c.html#two, which is no heading'],
+  [{ 'a.html': { one: 'b.html#two' } }, 'a.html#one is still a heading'],
+  [{ 'c.html': { old: 'b.html#two' } }, 'c.html is not a page'],
+] as const)('the build refuses the moved heading %j', ([table, message]) => {
+  const headings = new Map([
+    ['a.html', new Set(['one'])],
+    ['b.html', new Set(['two'])],
+  ]);
+  expect(() => checkMovedHeadings({ 'a.html': { old: '#one', older: 'b.html#two' } }, headings)).not.toThrow();
+  expect(() => checkMovedHeadings(table, headings)).toThrow(message);
+});
+
+test('no page has an invisible anchor, since the table of moved headings replaces them', () => {
+  const files = ['README.md', ...manualPages().map(({ source }) => source)];
+  expect(files.filter((file) => /<a (id|name)="[^"]*"><\/a>/.test(readFileSync(at(file), 'utf8')))).toEqual([]);
 });
 
 test('the code that the guides to debugging name is in replication.rs', () => {

@@ -7,7 +7,8 @@ import { at } from '../build/paths.mjs';
 import { CSS_TARGET } from '../build/supported-browsers.mjs';
 import { figureTool, withRecordings } from '../site/site-figures.mjs';
 import { layout } from './layout.mjs';
-import { createMarkdown } from './markdown.mjs';
+import { createMarkdown, headingIds } from './markdown.mjs';
+import { checkMovedHeadings, movedHeadings } from './moved-headings.mjs';
 import { linkTo, manualPages } from './pages.mjs';
 import { apiReferences } from './reference/api.mjs';
 import { problemsReference } from './reference/problems.mjs';
@@ -25,10 +26,13 @@ export default async function configure(eleventy) {
   const texts = await withReferences(pages.map(({ source }) => readFileSync(at(source), 'utf8')));
   /** @type {Set<string>} */
   const sizes = new Set();
+  const markdown = createMarkdown(pages);
+  const moved = movedHeadings();
+  checkMovedHeadings(moved, new Map(pages.map(({ file }, index) => [file, headingIds(markdown, texts[index])])));
 
-  eleventy.setLibrary('md', createMarkdown(pages));
+  eleventy.setLibrary('md', markdown);
   eleventy.addTemplate('_includes/page.11ty.js', {
-    render: (data) => withRecordings(layout({ ...data, pages }), sizes),
+    render: (data) => withRecordings(layout({ ...data, pages, moved: moved[data.entry.file] ?? {} }), sizes),
   });
   // Some pages lie outside docs/, so all are added by name.
   eleventy.ignores.add('docs/*.md');

@@ -9,8 +9,8 @@ import { sectionsOf } from './sections.mjs';
 /** The sidebar opens these only on their own pages. */
 const FOLDED_GROUPS = ['Learn', 'Library', 'Reference', 'Contributing'];
 
-/** @param {{ entry: ManualPage, pages: ManualPage[], content: string }} data */
-export function layout({ entry, pages, content }) {
+/** @param {{ entry: ManualPage, pages: ManualPage[], content: string, moved: Record<string, string> }} data */
+export function layout({ entry, pages, content, moved }) {
   const title = `${entry.title} · Raft playground`;
   return `<!doctype html>
 <html lang="${entry.language}">
@@ -30,6 +30,7 @@ ${siteBar({ root: '../', language: entry.language, current: 'docs' })}
 <div id="pages" popover>${navigation(entry, pages)}</div>
 </nav>
 <main id="content">
+${movedLinks(moved, entry.language)}
 ${content}
 </main>
 ${tableOfContents(content, entry.language === 'zh' ? '本页目录' : 'On this page')}
@@ -45,6 +46,18 @@ ${tableOfContents(content, entry.language === 'zh' ? '本页目录' : 'On this p
 </body>
 </html>
 `;
+}
+
+/**
+ * A link for each former id of the page. It is hidden unless the address names it, and docs.ts then follows it.
+ *
+ * @param {Record<string, string>} moved @param {ManualPage['language']} language
+ */
+function movedLinks(moved, language) {
+  const text = language === 'zh' ? '本节已移动，点击前往。' : 'This section has moved. Go to its new place.';
+  return Object.entries(moved)
+    .map(([id, address]) => `<a class="moved" id="${escapeHtml(id)}" href="${escapeHtml(address)}">${text}</a>`)
+    .join('\n');
 }
 
 /** Only a page with a figure loads the element. @param {string} content */

@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
+import { movedHeadings } from '../../../tools/scripts/docs/moved-headings.mjs';
 import { linksOf } from '../../../tools/scripts/docs/source.mjs';
 import * as build from '../../src/build.js';
 import { INVARIANTS } from '../../src/engine/catalog/names.js';
@@ -84,6 +85,42 @@ test('the search has a moved section only at its new address', () => {
     'generators.html#mkdocs',
     'blogs.zh.html#mkdocs',
   ]);
+});
+
+test('a released address is forwarded to its section, and Back leaves the page', { tags: 'quick' }, async () => {
+  const { page, problems } = await site.visit('docs/');
+  await page.goto(`${site.url}docs/site.html#reading-the-logs`, { waitUntil: 'commit' });
+  await page.waitForURL(`${site.url}docs/site-reference.html#the-logs`);
+  await expect.poll(() => page.locator(':target').textContent()).toBe('The logs');
+  await page.goBack();
+  await page.waitForURL(`${site.url}docs/`);
+  await page.evaluate(() => location.assign('#how-to-guides'));
+  await expect.poll(() => page.locator(':target').textContent()).toBe('Host');
+  await expect.poll(() => page.locator('.moved:visible').count()).toBe(0);
+  expect(problems).toEqual([]);
+});
+
+test.for(Object.entries(movedHeadings()))(
+  'each moved heading of %s leads to a heading in view',
+  async ([file, rows]) => {
+    const { page } = await site.visit('docs/');
+    for (const [id, address] of Object.entries(rows)) {
+      await page.goto(`${site.url}docs/${file}#${id}`, { waitUntil: 'commit' });
+      await page.waitForURL(new URL(address, `${site.url}docs/${file}`).href);
+      const heading = page.locator(':is(h1, h2, h3, h4):target');
+      const isInView = (node: Element) =>
+        node.getBoundingClientRect().bottom > 0 && node.getBoundingClientRect().top < innerHeight;
+      await expect.poll(() => heading.evaluate(isInView), { message: id }).toBe(true);
+    }
+  },
+);
+
+test('without JavaScript, a released address offers a link to its section', async () => {
+  const page = await (await site.newContext({ javaScriptEnabled: false })).newPage();
+  await page.goto(`${site.url}docs/site.html#reading-the-logs`);
+  await page.getByRole('link', { name: 'This section has moved' }).click();
+  await page.waitForURL(`${site.url}docs/site-reference.html#the-logs`);
+  await expect.poll(() => page.locator(':target').textContent()).toBe('The logs');
 });
 
 test('no heading has the id of another element', () => {
