@@ -52,7 +52,7 @@ async function measure(title, bodies) {
 await main(async () => {
   await buildSite();
   await buildPackage();
-  await measure("The README's block without show and allow", [block(1)]);
+  await measure('A failover of three servers', [block(1)]);
   for (const line of ['allow crash write', 'show rows caption', 'show ring diagram caption', 'show sequence caption'])
     await measure(`With "${line}"`, [block(1).replace('servers 3', `servers 3\n${line}`)]);
   await measure('Three such blocks', [[1, 2, 3].map(block).join('')]);

@@ -16,7 +16,7 @@ const SERVERS = 9;
 const STEPS = 10_000;
 const HEARTBEAT_MS = 20;
 
-/** Messages in flight: the load that the README promises, and five times as much. */
+/** Messages in flight: the load that the manual promises, and five times as much. */
 const LOADS = [60, 300];
 
 /** A cluster whose latency keeps about this many heartbeats and replies in flight. @param {number} messages */

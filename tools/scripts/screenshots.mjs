@@ -72,7 +72,7 @@ main(async () => {
   await ensureBrowser('chromium');
   await step('pictures', async (note) => {
     mkdirSync(OUT, { recursive: true });
-    drawBlock(blocksOf('README.md')[0], 'failover-light');
+    drawBlock(blocksOf('docs/first-figure.md')[0], 'failover-light', '--caption', '2');
     const [figure8 = '', ending = ''] = blocksOf('docs/pictures.md');
     drawBlock(figure8, 'figure-8', '--panels');
     drawBlock(figure8.split('isolate S1')[0] + ending.replace('```raft', 'start 3'), 'figure-8-e', '--panels');
@@ -111,14 +111,14 @@ main(async () => {
       await playground.locator('.side').screenshot({ path: join(OUT, `panel-${panel}.png`) });
     }
     await saveManualPictures(browser, site.url, join(OUT, 'images'));
-    await saveReadmeAnimation(browser, site.url, join(OUT, 'failover.gif'));
+    await saveReadmeAnimation(browser, site.url, blocksOf('README.md')[0] ?? '', join(OUT, 'new-server.gif'));
     await screenshotSocialImage(browser, site.url);
     await saveArticlePosters(browser, site.url);
     await browser.close();
     await screenshotDevtools(site.url, join(OUT, 'devtools-breakpoint.png'));
     await site.close();
     note(
-      `the README's block and animation, Figure 8, a lesson, the Sandbox, the guides' screens, the link preview, the posters, a breakpoint, and the panels ${Object.keys(PANELS).join(', ')}`,
+      `the tutorial's block, the README's animation, Figure 8, a lesson, the Sandbox, the guides' screens, the link preview, the posters, a breakpoint, and the panels ${Object.keys(PANELS).join(', ')}`,
     );
   });
 });
