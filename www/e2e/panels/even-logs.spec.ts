@@ -30,18 +30,46 @@ function writeForty(cluster: Cluster): void {
   cluster.advance(300);
 }
 
-test.each(SIZES)('at %i × %i, %i columns spell out a snapshot and a change of voters', async (width, height, count) => {
+test.each([3, 5, 7])('on a phone with %i servers, ordinary labels take no room from the ring', async (servers) => {
+  const { element, act } = await openSandbox(site, 390, 664, servers);
+  await element.locator('.log-mentions').waitFor();
+  const boxes = () => Promise.all(['.stage', '.logs'].map((part) => boxOf(element.locator(part))));
+  const before = await boxes();
+  await act((cluster) => {
+    const leader = cluster.frame().servers.find(({ role }) => role === 3)?.id ?? 1;
+    for (const command of ['x=1', 'balance=100', 'username=bob']) cluster.propose(leader, command);
+    cluster.advance(300);
+  });
+  await expect.poll(() => labels(element, /^S1/)).toEqual(['balance=100', 'username=bob']);
+  await expect.poll(() => clipped(element)).toEqual([]);
+  await expect.poll(boxes).toEqual(before);
+
+  // Between two overviews, the keys still reach each entry.
+  await element
+    .getByRole('gridcell', { name: /balance=100/ })
+    .first()
+    .press('ArrowLeft');
+  await expect.poll(() => element.locator('td:focus .entry-text').textContent()).toBe('x=1');
+});
+
+test.each([
+  [1366, 660, 7],
+  [390, 664, 4],
+])('at %i × %i, %i columns spell out a snapshot and a change of voters', async (width, height, count) => {
   const { element, act, problems } = await openSandbox(site, width, height);
   await act(writeForty);
+  await act((cluster) => cluster.act({ type: 'snapshot', server: 2 }));
+  const snapshot = expect.stringMatching(/^snapshot (through |≤)41/);
+  await expect.poll(() => labels(element, /^S2/)).toEqual([snapshot]);
   await act((cluster) => {
-    cluster.act({ type: 'snapshot', server: 2 });
     for (const change of [{ addLearner: 6 }, { addVoter: 6 }, { remove: 1 }]) {
       cluster.act({ type: 'changeMembership', ...change });
       cluster.advance(300);
     }
   });
-  const snapshot = expect.stringMatching(/^snapshot (through |≤)41/);
-  await expect.poll(() => labels(element, /^S6/)).toEqual([snapshot, 'learner S6', 'voter S6', 'remove S1']);
+  // On a phone, the three changes fill the window, and the snapshot is in the overview.
+  const newest = [snapshot, 'learner S6', 'voter S6', 'remove S1'].slice(1 - count);
+  await expect.poll(() => labels(element, /^S6/)).toEqual(newest);
   await expect.poll(() => headings(element)).toHaveLength(count);
   await expect.poll(() => clipped(element)).toEqual([]);
 

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import type { LogState } from '../../../model/logs/log-cells.js';
 import { ColumnSizer, type Room } from './sizing.js';
 
-const LAPTOP: Room = { widthPx: 422, height: 'free' };
-const PHONE: Room = { widthPx: 308, height: 'shared' };
-const CROWDED: Room = { widthPx: 422, height: 'scarce' };
+const LAPTOP: Room = { widthPx: 422, hasSpareHeight: true };
+const PHONE: Room = { widthPx: 308, hasSpareHeight: false };
+const CROWDED: Room = { widthPx: 422, hasSpareHeight: false };
 
 /** One log, with this label at index 5. */
 const stateWith = (label: string): LogState =>
@@ -20,9 +20,14 @@ test.each([
   ['x=1', LAPTOP, 7, 2],
   ['x=1', PHONE, 5, 1],
   ['learner S6', LAPTOP, 7, 2],
-  ['learner S6', PHONE, 5, 2],
+  ['learner S6', PHONE, 4, 1],
   ['learner S6', CROWDED, 5, 1],
+  ['balance=100', LAPTOP, 7, 2],
+  ['balance=100', PHONE, 3, 1],
+  ['balance=100', CROWDED, 4, 1],
+  ['username=bob', PHONE, 3, 1],
   ['balance:alice=1100', LAPTOP, 5, 2],
+  ['balance:alice=1100', PHONE, 4, 2],
   ['balance:alice=1100', CROWDED, 5, 2],
 ])('%s in %o gives %i columns of %i lines', (label, room, columns, lineCount) => {
   expect(sizerWith(label).fit(room)).toEqual({ columns, lineCount });

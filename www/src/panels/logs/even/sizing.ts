@@ -7,10 +7,10 @@ export interface Room {
   /** The width that the columns share. */
   widthPx: number;
   /**
-   * What a second line costs. `free`: nothing, so rows always have it. `shared`: it takes height from the cluster, so rows get it
-   * when a label needs it. `scarce`: the rows would scroll, so they get it only if wider columns are not enough.
+   * A second line costs nothing, so rows always have it. Otherwise it takes height from the cluster or makes the rows scroll, and they
+   * get it only if wider columns are not enough.
    */
-  height: 'free' | 'shared' | 'scarce';
+  hasSpareHeight: boolean;
 }
 
 export interface Size {
@@ -22,6 +22,10 @@ export interface Size {
 const MIN_COLUMN_PX = 59;
 /** The overview and three entries. */
 const MIN_COLUMNS = 4;
+/** It holds a dozen characters, such as "balance=1000", on one line. */
+const ORDINARY_COLUMN_PX = 100;
+/** The overview and two entries. Where four ordinary columns do not fit, the third entry is given up before the rows grow. */
+const MIN_NARROW_COLUMNS = 3;
 /** A long label keeps the columns wide for so many entries after it has left the window, so that mixed labels do not make them flicker. */
 const HOLD_ENTRIES = 8;
 
@@ -48,21 +52,24 @@ export class ColumnSizer {
 
   /** Forgets the labels that are far from the newest entry. Call it only while the window ends there. */
   forget(newest: number, { widthPx }: Room): void {
-    const reach = columnsOf(widthPx, MIN_COLUMN_PX) + HOLD_ENTRIES;
+    const reach = Math.floor(widthPx / MIN_COLUMN_PX) + HOLD_ENTRIES;
     for (const index of this.#needs.keys()) if (Math.abs(newest - index) > reach) this.#needs.delete(index);
   }
 
-  fit({ widthPx, height }: Room): Size {
+  fit({ widthPx, hasSpareHeight }: Room): Size {
     const needs = [...this.#needs.values()];
-    const widestPx = Math.floor(widthPx / MIN_COLUMNS);
-    const oneLinePx = height === 'scarce' ? widestPx : Math.floor(widthPx / columnsOf(widthPx, MIN_COLUMN_PX));
-    if (height !== 'free') this.#hasNeededTwoLines ||= needs.some((need) => need[1] > oneLinePx);
-    const lineCount = height === 'free' || this.#hasNeededTwoLines ? 2 : 1;
+    if (!hasSpareHeight) this.#hasNeededTwoLines ||= needs.some((need) => need[1] > widestPx(widthPx, 1));
+    const lineCount = hasSpareHeight || this.#hasNeededTwoLines ? 2 : 1;
     // A label that is cut even in the widest column does not widen any.
-    const wholePx = needs.map((need) => Math.ceil(need[lineCount])).filter((px) => px <= widestPx);
+    const wholePx = needs.map((need) => Math.ceil(need[lineCount])).filter((px) => px <= widestPx(widthPx, lineCount));
     const columnPx = wholePx.reduce((most, px) => Math.max(most, px), MIN_COLUMN_PX);
-    return { columns: columnsOf(widthPx, columnPx), lineCount };
+    return { columns: columnsOf(widthPx, columnPx, lineCount), lineCount };
   }
 }
 
-const columnsOf = (widthPx: number, columnPx: number): number => Math.max(MIN_COLUMNS, Math.floor(widthPx / columnPx));
+const fewestColumns = (widthPx: number, lineCount: LineCount): number =>
+  lineCount === 1 && widthPx < MIN_COLUMNS * ORDINARY_COLUMN_PX ? MIN_NARROW_COLUMNS : MIN_COLUMNS;
+const widestPx = (widthPx: number, lineCount: LineCount): number =>
+  Math.floor(widthPx / fewestColumns(widthPx, lineCount));
+const columnsOf = (widthPx: number, columnPx: number, lineCount: LineCount): number =>
+  Math.max(fewestColumns(widthPx, lineCount), Math.floor(widthPx / columnPx));
