@@ -50,7 +50,7 @@ test.each<[string, string[], RegExp]>([
   ],
   [THREE, ['remove S3; timeout S3'], /S3 does not know that it was removed, and asks for votes\.$/],
   [THREE, ['crash S2; remove S3'], /^Only 1 of 2 voters is up, .* The change is not complete yet\.$/],
-  [THREE, ['crash S2; remove S3', 'add S4'], /^The leader must first complete the last change\./],
+  [THREE, ['crash S2; remove S3', 'add S4'], /^The leader refused, because an earlier change was still in progress\./],
   [THREE, ['crash S4; add S4'], /^A new server gets a vote only once it has caught up\./],
   [THREE, ['crash S1 S2', 'remove S3'], /^There was no leader to ask\. Only 1 of 3 servers is up/],
   ['servers 1 / elect S1', ['remove leader'], /^One voter must remain\./],

@@ -38,11 +38,14 @@ export function describeMembership(now: Situation, { isBlocked = false } = {}): 
   const hasNewVoters =
     !hasSameVoters(configuration, before.configuration) && hasSameVoters(configuration, membership.agreed);
   const isPromoted = hasNewVoters && added.length > 0;
-  const isReplaced = isPromoted && removed.length > 0;
+  // A learner had no vote that another server could take over.
+  const replaced = removed.filter(({ id }) => isPromoted && isVoter(before.configuration, id));
+  const dropped = removed.filter((server) => !replaced.includes(server));
+  const isReplaced = replaced.length > 0;
   const changes = say(
     'membership',
-    isReplaced && words.replaced(now.names(removed), now.names(added), added.length),
-    !isReplaced && removed.length > 0 && words.removed(now.names(removed), removed.length),
+    isReplaced && words.replaced(now.names(replaced), now.names(added), added.length),
+    dropped.length > 0 && words.removed(now.names(dropped), dropped.length),
     !isReplaced && isPromoted && words.votes(now.names(added), added.length),
     demoted.length > 0 && words.demoted(now.names(demoted), demoted.length),
     learning.length > 0 && words.learning(now.names(learning), learning.length),

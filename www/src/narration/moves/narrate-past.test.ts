@@ -197,6 +197,17 @@ test('a lease read names the lease only if the leader had one', async () => {
   );
 });
 
+test('a new voter does not replace a learner that was removed', async () => {
+  using run = await sandbox();
+  play(run, [ADD_LEARNER, 300, { type: 'changeMembership', addLearner: 7 }, 300]);
+  const removal: Action = { type: 'changeMembership', remove: 6 };
+  const move = { step: run.frame().header.step, actions: [removal] };
+  play(run, [removal, 300, { type: 'changeMembership', addVoter: 7 }, 300]);
+  const [english] = captions(run, move);
+  expect(english).not.toContain('replaced');
+  expect(english).toMatch(/S6 [^.]*removed.*S7 [^.]*vot/);
+});
+
 test("a snapshot's sender stays the same when another server leads", async () => {
   using run = await sandbox();
   play(run, [WRITE, 200, ...on('snapshot', ...ALL), 100]);

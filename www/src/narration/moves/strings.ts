@@ -46,7 +46,7 @@ function refusalKey(refusal: UserMove['refused']): keyof typeof REFUSALS {
 
 const REFUSALS = {
   noLeader: 'There was no leader to ask.',
-  changePending: 'The leader must first complete the last change.',
+  changePending: 'The leader refused, because an earlier change was still in progress.',
   nothingCommitted: 'A new leader must first replicate an entry of its own.',
   notCaughtUp: 'A new server gets a vote only once it has caught up.',
   noVoters: 'One voter must remain.',
@@ -258,7 +258,7 @@ const REFUSALS_ZH: typeof REFUSALS = {
   paused: '该节点已暂停。',
   takingSnapshot: '该节点还在写上一个快照。',
   noLeader: '当时没有 Leader 来处理。',
-  changePending: 'Leader 要先完成上一次变更。',
+  changePending: '当时上一次变更还在进行，Leader 拒绝了这个请求。',
   nothingCommitted: '新 Leader 要先把一条自己的日志复制到多数派。',
   notCaughtUp: '新节点追上日志后才能获得投票权。',
   noVoters: '至少要保留一个投票成员。',
