@@ -29,6 +29,7 @@ function view(phase: Phase, at: number, more: Partial<CaptionScene> & { story?: 
     isTitleInLine: false,
     caption: captionAt(story, at),
     compared: null,
+    hasLeftCaption: captionAt(story, at)?.isOutdated ?? false,
     highlight: NO_HIGHLIGHT,
     highlightOf: () => NO_HIGHLIGHT,
     words: ({ en }) => en,
@@ -122,11 +123,25 @@ test('under the coming caption, only shared targets and the chart stay highlight
   expect(view('paused', 15, more).highlight).toBe(highlight);
 });
 
-test('a note keeps its caption’s whole rest, and goes when the picture has changed', () => {
+test('a note keeps its caption’s whole rest, and goes with the next step', () => {
   const server = { kind: 'server', id: 1 } as const;
   const note = { kind: 'note', on: server, text: 'leads' } as const;
   const noted: Partial<CaptionScene> = { highlight: [note], highlightOf: ({ number }) => (number === 1 ? [note] : []) };
   expect(view('leading', 10, noted)).toMatchObject({ coming: null, highlight: [note] });
   expect(view('acting', 15, noted).highlight).toEqual([]);
   expect(view('paused', 15, { ...noted, highlight: [server, note] }).highlight).toEqual([server]);
+  // A later heartbeat does not outdate the caption, but it is not the noted message.
+  const caption = { text: 'One.', isOutdated: false };
+  expect(view('paused', 15, { ...noted, caption }).highlight).toEqual([]);
+  // The next caption has the same note, but it may be false in between.
+  expect(view('acting', 15, { ...noted, highlightOf: () => [note] }).highlight).toEqual([]);
+});
+
+test('the last caption keeps its notes on servers until it is outdated, but not those on messages', () => {
+  const onServer = { kind: 'note', on: { kind: 'server', id: 1 }, text: 'leads' } as const;
+  const onMessage = { ...onServer, on: { kind: 'messages', name: 'AppendEntries', from: 1, to: 2 } } as const;
+  const highlight = [onServer, onMessage];
+  const caption = { text: 'Three.', isOutdated: false };
+  expect(view('paused', 35, { highlight, caption }).highlight).toEqual([onServer]);
+  expect(view('paused', 35, { highlight }).highlight).toEqual([]);
 });

@@ -22,6 +22,8 @@ export interface CaptionScene {
   caption: Caption | null;
   /** The second run of a comparison. */
   compared: { story: Story | null; caption: Caption | null } | null;
+  /** The run has gone on from the step of that caption. */
+  hasLeftCaption: boolean;
   /** What the reached caption highlights. */
   highlight: Highlight;
   highlightOf(moment: Moment): Highlight;
@@ -81,12 +83,13 @@ const SHOWS_COMING: Record<Phase, boolean> = {
 };
 
 export function captionView(scene: CaptionScene): CaptionView {
-  const { caption, compared, highlight, words } = scene;
+  const { caption, compared, words } = scene;
+  const highlight = withoutPastNotes(scene);
   const captions = [caption, compared?.caption].flatMap((one) => one ?? []);
   const reached = distinct(captions.map(({ text }) => text)).map((text) => reachedLine(scene, text, captions));
   const spoken = captions.some(({ isOutdated }) => isOutdated) ? '' : reached.map(({ text }) => text).join(' ');
   const found = findComing(scene);
-  if (!found) return { coming: null, lines: reached, spoken, highlight: withoutOutdatedNotes(scene) };
+  if (!found) return { coming: null, lines: reached, spoken, highlight };
 
   const { coming, index } = found;
   const comingCompared = compared?.story && shownAt(compared.story, index);
@@ -102,10 +105,15 @@ export function captionView(scene: CaptionScene): CaptionView {
   };
 }
 
-/** A note is a claim about its caption's moment, so it goes when the picture has changed. */
-function withoutOutdatedNotes({ caption, highlight }: CaptionScene): Highlight {
-  const hasOutdated = caption?.isOutdated && highlight.some(({ kind }) => kind === 'note');
-  return hasOutdated ? highlight.filter(({ kind }) => kind !== 'note') : highlight;
+/**
+ * A note is a claim about its caption's moment, and any later step can make it false. A figure stops a little after its last
+ * caption, so the notes on servers and entries stay there for as long as that caption does.
+ */
+function withoutPastNotes({ hasLeftCaption, highlight, caption, place }: CaptionScene): Highlight {
+  if (!hasLeftCaption || !highlight.some(({ kind }) => kind === 'note')) return highlight;
+  const isLast = place?.story.stops.every(({ at }) => at <= place.at);
+  const stays = isLast && !caption?.isOutdated;
+  return highlight.filter((target) => target.kind !== 'note' || (stays && target.on.kind !== 'messages'));
 }
 
 function reachedLine({ phase, isHurrying }: CaptionScene, text: string, captions: readonly Caption[]): ReachedLine {

@@ -34,6 +34,7 @@ export function readCaptionView(store: Store): CaptionView {
     isTitleInLine: !isDefaultTitle(title) && !showsTitle(figure),
     caption: captionIn(store),
     compared: state.compared && { story: state.compared.story, caption: captionIn(state.compared) },
+    hasLeftCaption: moment !== undefined && run.frame().header.step > moment.step,
     highlight: moment ? (withoutOldVote(run, moment) ?? highlightOf(moment)) : NO_HIGHLIGHT,
     highlightOf,
     words: t.words,
