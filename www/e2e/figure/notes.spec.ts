@@ -67,3 +67,53 @@ test('a ring that is not baked reserves the room of its notes', async () => {
   const plain = await heightOf(STORY.replace(/^note.*/gm, ''));
   await expect(heightOf(STORY)).resolves.toBe(plain + 46);
 });
+
+const NOTED_ROWS = `elect S1
+write balance = 100 as alice
+note S1 the leader
+> One.
+partition S1 S2 | S3 S4 S5
+note S2#2 committed
+> Two.
+elect S3
+note S3 wins term 2
+note S4 votes for S3
+> Three.
+write balance = 250 as bob to S3
+note S5#4 stored
+> Four.`;
+
+test.for(['source', 'src'])('rows from "%s" reserve a lane for each noted server of the story', async (attribute) => {
+  const page = await openEmbed({ script: 'servers 3', show: 'rows caption' });
+  await page.route('**/story.raft', (route) => route.fulfill({ body: NOTED_ROWS }));
+  await expect.poll(() => drawn(page, 'Follower')).toBe(3);
+  await page.evaluate(
+    ([name, text]) => {
+      const element = document.createElement('raft-playground');
+      element.setAttribute(name, name === 'src' ? 'story.raft' : text);
+      element.setAttribute('show', 'rows caption');
+      element.setAttribute('start', '4');
+      document.body.replaceChildren(element);
+    },
+    [attribute, NOTED_ROWS] as const,
+  );
+  await expect.poll(() => drawn(page, 'stored')).toBe(1);
+  const hiddenPx = () => page.locator('.rows-view').evaluate((view) => view.scrollHeight - view.clientHeight);
+  await expect.poll(hiddenPx).toBe(0);
+});
+
+test('a note on a message does not move to a later one', async () => {
+  const script = `servers 3
+elect S1
+wait for heartbeat to S2
+note AppendEntries:S1>S2 this one is lost
+> Does S2 start an election?
+drop heartbeat to S2
+wait for heartbeat to S2
+wait 1ms
+> No, the next heartbeat arrives.`;
+  const page = await openEmbed({ script, show: 'ring caption', start: '1' });
+  await expect.poll(() => drawn(page, 'this one is lost')).toBe(1);
+  await figure(page).evaluate((node: RaftPlayground) => node.seek((node.moments[1]?.step ?? 0) - 1));
+  await expect.poll(() => drawn(page, 'this one is lost')).toBe(0);
+});

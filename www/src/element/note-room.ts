@@ -1,17 +1,43 @@
 // The height that a figure which is not baked reserves for the notes of its text. size.css adds it to the ring or the rows.
 
 const LINE_PX = 23;
+/** What a lane needs beyond its lines. */
+const LANE_PX = 3;
 const MIN_LINES = 2;
 /** On a phone, a `note` line of more characters than this takes two lines. */
 const LONG_LINE = 40;
 
-/** In pixels, for the caption with the most notes. It is an estimate, because the text has not been compiled yet. */
-export function noteRoomOf(text: string): number {
-  let [most, lines] = [0, 0];
-  for (const line of text.split(/[\r\n]/).map((one) => one.trim())) {
-    if (/^note\b/i.test(line)) lines += line.length > LONG_LINE ? 2 : 1;
-    else if (/^([>＞》]|&gt;)/.test(line)) lines = 0;
-    most = Math.max(most, lines);
-  }
-  return most && LINE_PX * Math.max(MIN_LINES, most);
+/** In pixels. It is an estimate, because the text has not been compiled yet. */
+export interface NoteRoom {
+  /** For the caption with the most notes. */
+  ring: number;
+  /** For a lane below each noted row, since a lane stays for the whole story. */
+  rows: number;
 }
+
+export function noteRoomOf(text: string): NoteRoom {
+  /** By the server or the message that they are about: the lines of the current caption, and the most of any caption. */
+  const [current, lanes] = [new Map<string, number>(), new Map<string, number>()];
+  let most = 0;
+  for (const line of text.split(/[\r\n]/).map((one) => one.trim())) {
+    if (/^([>＞》]|&gt;)/.test(line)) current.clear();
+    const target = /^note\s+([^\s#＃]+)/i.exec(line)?.[1]?.toLowerCase();
+    if (!target) continue;
+    const lines = (current.get(target) ?? 0) + (line.length > LONG_LINE ? 2 : 1);
+    current.set(target, lines);
+    lanes.set(target, Math.max(lines, lanes.get(target) ?? 0));
+    most = Math.max(most, linesIn(current));
+  }
+  return { ring: pxOf(most), rows: pxOf(linesIn(lanes)) + LANE_PX * lanes.size };
+}
+
+/** The notes of a compiled text as its lines, from the highlights of its captions. */
+export const noteLinesOf = (highlights: readonly string[]): string =>
+  highlights
+    .join('\n>\n')
+    .replace(/note:([^\s=]+)=/g, '\nnote $1 ')
+    .replaceAll('%20', ' ');
+
+const linesIn = (byTarget: Map<string, number>): number => [...byTarget.values()].reduce((sum, one) => sum + one, 0);
+
+const pxOf = (lines: number): number => lines && LINE_PX * Math.max(MIN_LINES, lines);
