@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { displayOf } from '../model/figure/display.js';
+import { layOutStep } from '../panels/rows/layout/step.js';
 import { drawRows, rowsHeight } from '../panels/rows/rows.js';
 import { fullHeight, minimumSize } from '../panels/stage/geometry/geometry.js';
 import { noteRoomPx } from '../panels/stage/labels/note-lane.js';
@@ -138,6 +139,37 @@ test.for<[story: string, text: RegExp]>([
   ],
 ])('"%s" keeps what the reader needs', async ([story, text]) => {
   expect((await rowsOf(story)).texts).toContainEqual(expect.stringMatching(text));
+});
+
+test('folded columns end where the entries of a note do', async () => {
+  const writes = Array.from({ length: 11 }, (_, i) => `write stock = ${50 - i}`).join(' / ');
+  const notes = 'note S1#2-6 can be compacted / note S1#7-12 kept';
+  const [scene] = await scenesOf(`show rows / servers 3 / elect S1 / ${writes} / ${notes} / > Look.`);
+  for (const width of [338, 650]) {
+    const { columns } = layOutStep(scene as Scene, { width, palette: LIGHT, measure });
+    expect(columns.map(({ last }) => last)).toEqual(expect.arrayContaining([1, 6, 12]));
+  }
+});
+
+test('notes on entries that overlap name their entries', async () => {
+  const { texts } = await rowsOf(`${WRITE} / write x = 2 / note S2#1-2 old / note S2#2-3 new`);
+  expect(texts).toEqual(expect.arrayContaining(['S2#1–2: old', 'S2#2–3: new']));
+});
+
+test('a hidden no-op has its sign also where it has overwritten a command', async () => {
+  const story = `${WRITE} / isolate S1 / write x = 2 / elect S2 / heal / wait 300ms`;
+  const { marks, texts } = await rowsOf(`hide no-ops / ${story}`);
+  expect(texts).toContain('x = 2');
+  const signs = marks.filter((mark) => mark.kind === 'path' && mark.d.endsWith('l7-7'));
+  expect(signs).toHaveLength(2 * 3);
+});
+
+test('a hide line in a file gets a warning, unless the element has the attribute', async () => {
+  const options = { srcText: 'elect S1\nhide timers\n> One.', runs: false };
+  await expect(figureWarnings({ src: 'a.raft' }, options)).resolves.toEqual([
+    expect.stringMatching(/^line 2: "hide" is ignored in a file.*hide="timers"$/),
+  ]);
+  await expect(figureWarnings({ src: 'a.raft', hide: 'timers' }, options)).resolves.toEqual([]);
 });
 
 test('a note on a message to a crashed server is drawn', async () => {

@@ -12,7 +12,7 @@ import type { IgnoredGroups, Script } from './script.js';
 
 export { refuseJoinedComment } from './advice/line-ends.js';
 export { refuseButtons, withoutButtons } from './parser/buttons.js';
-export { ignoredAllow } from './parser/option-lines.js';
+export { ignoredOptions } from './parser/option-lines.js';
 export { parse } from './parser/parse.js';
 
 /** The scenario that a parsed text describes, and how to display it. */

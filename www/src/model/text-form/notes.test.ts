@@ -37,6 +37,7 @@ test.for<[string, number, string]>([
   ['note S1 / > One.', 1, 'badNote'],
   [`note ${'"'.repeat(1_000)} / > One.`, 1, 'badNote'],
   ['elect S1 / note #1 whose? / > One.', 2, 'badNote'],
+  ['elect S1 / note S1 #1 the no-op / > One.', 2, 'badNote'],
   ['note votes all / > One.', 1, 'badNote'],
   ['note Zork there / > One.', 1, 'badHighlight'],
   ['servers 3 / note S9 there / > One.', 2, 'notInCluster'],

@@ -77,6 +77,6 @@ export const drawing: Drawing<AppendFacts> = {
         </div>`,
     };
   },
-  styles: `.append-check { display: grid; grid-template-columns: repeat(3, auto); place-items: center; gap: 2px 6px; white-space: nowrap; }
+  styles: `.append-check { display: grid; grid-template-columns: repeat(3, auto); place-items: center; gap: 0 6px; white-space: nowrap; }
     .append-check .relation { color: var(--raft-accent); font-size: 1.4em; line-height: 1; }`,
 };

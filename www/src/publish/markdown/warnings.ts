@@ -4,7 +4,7 @@ import { openQuotes } from '../../model/text-form/advice/open-quotes.js';
 import { ignoredByViews } from '../../model/text-form/advice/views.js';
 import { optionsIn } from '../../model/text-form/options.js';
 import { withoutButtons } from '../../model/text-form/parser/buttons.js';
-import { ignoredAllow } from '../../model/text-form/parser/option-lines.js';
+import { ignoredOptions } from '../../model/text-form/parser/option-lines.js';
 import { parse } from '../../model/text-form/parser/parse.js';
 import type { Script } from '../../model/text-form/script.js';
 import type { FigureAttributes } from '../record-figure.js';
@@ -30,7 +30,7 @@ export async function figureWarnings(
   const written = srcText ?? attributes.source ?? '';
   const { text, warnings } = hasButtons ? { text: written, warnings: [] } : withoutButtons(written);
   const script = scriptOf(text);
-  const unread = srcText !== undefined && attributes.allow === undefined ? ignoredAllow(text) : [];
+  const unread = srcText !== undefined ? ignoredOptions(text, attributes) : [];
   const given = text === written || srcText !== undefined ? attributes : { ...attributes, source: text };
   // Whoever runs the figure reports its error.
   const found = runs ? await runWarnings(given, srcText, script).catch(() => []) : [];

@@ -204,12 +204,12 @@ async function openTextForm(text: string, source: Source, isInPlace = true): Pro
     compileText,
     withoutButtons,
     refuseButtons,
-    ignoredAllow,
+    ignoredOptions,
   } = await loadModule(import('../../model/text-form/index.js'));
   const read = isInPlace ? { text, warnings: [] } : withoutButtons(text);
   const parsed = parseText(read.text);
   const { settings, statements } = parsed;
-  const warnings = [...(parsed.warnings ?? []), ...read.warnings, ...(isInPlace ? [] : ignoredAllow(text))];
+  const warnings = [...(parsed.warnings ?? []), ...read.warnings, ...(isInPlace ? [] : ignoredOptions(text))];
   // Warn only in a browser. The CLI and the Markdown plugins print these warnings themselves, with the file name.
   if (globalThis.document) for (const warning of warnings) console.warn(`<raft-playground>: ${warning}`);
   const { scenario = source.scenario, servers = source.servers } = settings;

@@ -102,6 +102,7 @@ function laneOf(notes: Annotation[], { width, isNarrow, measure, t }: View, shap
   // Servers and messages are all at the lane's start, so a second line from there would run along the first note.
   const isCrowded =
     notes.filter(({ on }) => on.kind !== 'entries').length > 1 ||
+    hasOverlappingBrackets(notes) ||
     (isNarrow && notes.length > SIDE_BY_SIDE.maxNarrowNotes);
   for (let px = roomPx; !isCrowded && px >= SIDE_BY_SIDE.minPx; px -= SIDE_BY_SIDE.stepPx) {
     const wrapped = notes.map((note) => {
@@ -119,6 +120,11 @@ function laneOf(notes: Annotation[], { width, isNarrow, measure, t }: View, shap
   };
 }
 
+function hasOverlappingBrackets(notes: Annotation[]): boolean {
+  const ranges = notes.flatMap(({ on }) => (on.kind === 'entries' ? on : []));
+  return ranges.some((a, i) => ranges.slice(i + 1).some((b) => a.first <= b.last && b.first <= a.last));
+}
+
 function heightOf({ notes, isList }: Lane): number {
   const heights = notes.map(({ callout }) => callout.height);
   return notes.length > 0 ? LANE_PX.above + (isList ? sum(heights) : most(heights)) + LANE_PX.below : 0;
@@ -131,7 +137,7 @@ function sideBySide(notes: PlacedAnnotation[], start: number, end: number): Plac
   const placed = notes
     .map((one) => ({ ...one, left: middleOf(one) + (isPoint(one) ? SLANT_PX : -one.callout.width / 2) }))
     .sort((a, b) => middleOf(a) - middleOf(b));
-  // Two notes on entries that overlap share the way out.
+  // Two notes on entries whose texts would overlap share the way out.
   for (const [i, one] of placed.entries()) {
     const next = placed[i + 1];
     if (next && !isPoint(one)) one.left -= Math.max(0, one.left + one.callout.width + GAP_PX - next.left) / 2;

@@ -116,7 +116,9 @@ function placesOf(layout: StepLayout, shipment: Shipment, texts: Obstacle[]): Pl
     // The wall's labels may leave less room than the columns have.
     const shortest = (text: string) => fitted(layout, { left: span.left, right: span.left }, [text]);
     const onWall = [named, shortest(named.text), shortest(title)];
-    return onWall.flatMap((one) => withShifts({ ...one, y: wallY, tip }, texts)).filter((one) => isAt(one, span));
+    const places = onWall.flatMap((one) => withShifts({ ...one, y: wallY, tip }, texts));
+    // Under another column, a bare index would pass for that column's heading. One with its receivers does not.
+    return [...places.filter((one) => isAt(one, span)), ...places.filter(({ text }) => text !== title)];
   }
   const { logY, cellPx } = plan.vertical;
   const rowY = rows.yOf(flight.to);

@@ -69,7 +69,7 @@ function needsOf({ fit: { cells }, horizontal }: Plan, index: number, slots: Slo
 const hasLostCommit = ({ cell }: Slot): boolean => (cell.overwritten?.was ?? 'uncommitted') !== 'uncommitted';
 
 /** Equal for cells that can be drawn as one. */
-function mergeKeyOf({ cell, struck, isHighlighted }: Slot): string {
+function mergeKeyOf({ cell, struck, isHighlighted, isUnderNote }: Slot): string {
   const own = cell.kind === 'entry' ? [cell.entry.term, cell.committed, cell.known, !cell.conflict] : cell.kind;
-  return `${own} ${struck?.term} ${cell.overwritten?.was} ${isHighlighted}`;
+  return `${own} ${struck?.term} ${cell.overwritten?.was} ${isHighlighted} ${isUnderNote}`;
 }
