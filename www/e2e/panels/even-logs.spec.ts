@@ -11,8 +11,8 @@ import { useSite } from '../support/harness.js';
 const site = useSite();
 
 const SIZES = [
-  [1366, 660, 7],
-  [390, 664, 5],
+  [1366, 660],
+  [390, 664],
 ];
 
 const headings = async (element: Locator): Promise<string[]> =>
@@ -83,15 +83,22 @@ test.each([
   expect(problems).toEqual([]);
 });
 
-test.each(SIZES)('at %i × %i, %i columns hold long and foreign commands as text', async (width, height, count) => {
+test.each([
+  [1366, 660, 4],
+  [390, 664, 3],
+])('at %i × %i, %i columns hold long and foreign commands as text', async (width, height, count) => {
   const { element, act, problems } = await openSandbox(site, width, height);
   await act((cluster) => {
-    for (const command of [`k=${'a'.repeat(497)}z`, `k=${'👩‍🔬'.repeat(20)}`, 'k=שלום', 'k=<b>'])
-      cluster.propose(2, command);
+    for (const command of ['k=שלום', 'k=<b>']) cluster.propose(2, command);
+    cluster.advance(300);
+  });
+  await expect.poll(() => labels(element, /^S1/)).toEqual(['no-op', 'k=שלום', 'k=<b>']);
+  await act((cluster) => {
+    for (const command of [`k=${'a'.repeat(497)}z`, `k=${'👩‍🔬'.repeat(20)}`]) cluster.propose(2, command);
     cluster.advance(300);
   });
   const [long, emoji] = [/^k=a+…a*z$/, /^k=(👩‍🔬)*…(👩‍🔬)+$/u].map((pattern) => expect.stringMatching(pattern));
-  await expect.poll(() => labels(element, /^S1/)).toEqual(['no-op', long, emoji, 'k=שלום', 'k=<b>']);
+  await expect.poll(() => labels(element, /^S1/)).toEqual(['k=<b>', long, emoji].slice(1 - count));
   await expect.poll(() => headings(element)).toHaveLength(count);
   await element
     .getByRole('gridcell', { name: /k=a{20}/ })
@@ -100,6 +107,90 @@ test.each(SIZES)('at %i × %i, %i columns hold long and foreign commands as text
   await element.locator('.log-detail').waitFor();
   await expect.poll(() => element.locator('.logs').evaluate((node) => node.scrollWidth - node.clientWidth)).toBe(0);
   expect(problems).toEqual([]);
+});
+
+test.each(SIZES)('at %i × %i, long values differ in their cells and in the line below', async (width, height) => {
+  const { element, act } = await openSandbox(site, width, height);
+  await act((cluster) => {
+    cluster.partition([
+      [1, 2],
+      [3, 4, 5],
+    ]);
+    for (const host of ['east', 'west']) cluster.propose(2, `primary=db-${host}.example.com`);
+    cluster.advance(60);
+  });
+  const hosts = ['east', 'west'].map((host) => expect.stringContaining(`primary=db-${host}`));
+  await expect.poll(async () => (await labels(element, /^S1/)).slice(-2)).toEqual(hosts);
+  await expect.poll(() => clipped(element)).toEqual([]);
+  await act((cluster) => {
+    cluster.advance(900);
+    cluster.heal();
+    cluster.advance(300);
+  });
+  await expect.poll(() => element.locator('.log-mention .entry-text').allTextContents()).toEqual(hosts);
+});
+
+/** S2 appends entries 2 to 13 in a minority. S4 then leads the majority, and its log ends at 2. */
+function strandTwelve(cluster: Cluster): void {
+  cluster.partition([
+    [1, 2],
+    [3, 4, 5],
+  ]);
+  for (let i = 2; i <= 13; i++) cluster.propose(2, `seat=bob${i}`);
+  cluster.advance(900);
+}
+
+function writeFiveToS4(cluster: Cluster): void {
+  for (let i = 1; i <= 5; i++) cluster.propose(4, `z=${i}`);
+  cluster.advance(100);
+}
+
+test.each(SIZES)("at %i × %i, the window follows the leader's log, and not a longer one", async (width, height) => {
+  const { element, act } = await openSandbox(site, width, height);
+  await act(strandTwelve);
+  await act(writeFiveToS4);
+  await expect.poll(() => labels(element, /^S5/)).toContain('z=5');
+
+  // From older entries, the last column leads back to the leader's last entry, and then on to the end of the longer log.
+  const overviews = element.locator('th.log-overview');
+  await overviews.first().click({ position: { x: 1, y: 1 } });
+  await expect.poll(() => headings(element)).toContain('1');
+  await overviews.last().click();
+  await act((cluster) => cluster.propose(4, 'z=6'));
+  await expect.poll(() => labels(element, /^S4/)).toContain('z=6');
+  await overviews.last().click();
+  await expect.poll(() => labels(element, /^S2/)).toContain('seat=bob13');
+});
+
+test('the tabs hold still while a conflict grows, and when a snapshot enters the overview', async () => {
+  const { element, act } = await openSandbox(site);
+  await element.locator('.log-mentions').waitFor();
+  const top = async (): Promise<number> => (await boxOf(element.locator('.tabs'))).top;
+  const before = await top();
+  await act(strandTwelve);
+  await act(writeFiveToS4);
+  await act((cluster) => cluster.propose(2, 'y=1'));
+  await element.getByRole('button', { name: /^Conflict at 2–14 on S1, S2:/ }).waitFor();
+  await expect.poll(top).toBe(before);
+  await act((cluster) => cluster.act({ type: 'snapshot', server: 4 }));
+  await act(writeFiveToS4);
+  await element.getByRole('gridcell', { name: /^S4, .* snapshot through 7, \d entr/ }).waitFor();
+  await expect.poll(top).toBe(before);
+});
+
+test.each(SIZES)('at %i × %i, the keyboard holds the window, and a click does not', async (width, height) => {
+  const { page, element, act } = await openSandbox(site, width, height);
+  await act(writeForty);
+  await element.locator('[data-at="1:41:41"]').click();
+  await act(writeForty);
+  await expect.poll(() => headings(element)).toContain('81');
+  await element.getByRole('button', { name: /^Selected at 41 on S1/ }).waitFor();
+
+  await element.locator('[data-at="1:81:81"]').click();
+  await page.keyboard.press('ArrowLeft');
+  await act(writeForty);
+  await element.getByRole('columnheader', { name: /›$/ }).waitFor();
+  await expect.poll(() => element.locator('td:focus').getAttribute('data-at')).toBe('1:80:80');
 });
 
 test('the wheel moves the window, which then stays until the last column leads back', async () => {
@@ -118,22 +209,23 @@ test('the wheel moves the window, which then stays until the last column leads b
 test('with 25 servers, the line says how many mentions it leaves out', async () => {
   const { element, act } = await openSandbox(site, 1366, 660, 25);
   await act((cluster) => {
-    // S6 leads. In its minority, each of four servers gets one entry more than the one before.
+    // Four leaders in turn are cut off with an entry of their own, each at another index.
     const ids = cluster.frame().servers.map(({ id }) => id);
-    const minority = [1, 3, 4, 5, 6];
-    const majority = ids.filter((id) => !minority.includes(id));
-    for (let cut = 0; cut < 4; cut++) {
-      cluster.partition([majority, minority.slice(cut), ...minority.slice(0, cut).map((id) => [id])]);
-      cluster.propose(6, `y=${cut}`);
-      cluster.advance(60);
+    const cut: number[] = [];
+    const leader = (): number =>
+      cluster.frame().servers.find(({ id, role }) => role === 3 && !cut.includes(id))?.id ?? 1;
+    for (let i = 0; i < 4; i++) {
+      const old = leader();
+      cut.push(old);
+      cluster.partition([ids.filter((id) => !cut.includes(id)), ...cut.map((id) => [id])]);
+      cluster.propose(old, `y=${i}`);
+      cluster.advance(2_000);
     }
-    cluster.advance(3_000);
-    const leader = cluster.frame().servers.find(({ id, role }) => role === 3 && majority.includes(id))?.id ?? 1;
-    for (let i = 0; i < 12; i++) cluster.propose(leader, `x=${i}`);
+    for (let i = 0; i < 12; i++) cluster.propose(leader(), `x=${i}`);
     cluster.advance(200);
   });
   await expect.poll(() => element.getByRole('button', { name: /^Conflict at/ }).count()).toBe(3);
-  await expect.poll(() => element.locator('.log-mentions').textContent()).toMatch(/and 1 more Conflict at 2–/);
+  await expect.poll(() => element.locator('.log-mentions').textContent()).toMatch(/and 1 more Conflict at \d/);
 });
 
 test.each(SIZES)('at %i × %i, nothing moves when the code of the columns arrives', async (width, height) => {

@@ -3,10 +3,10 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Strings } from '../../../i18n/index.js';
 import type { Cell, LogRow, Overwritten } from '../../../model/logs/log-cells.js';
-import { shorten } from '../../../util/shorten.js';
 import { lastOf, type Span } from '../axis.js';
 import { entryOf, type Grid } from '../grid.js';
 import type { Mention } from './mentions.js';
+import { abridge } from './wrap.js';
 
 export interface MentionSource {
   t: Strings;
@@ -18,7 +18,7 @@ const MAX_MENTIONS = 3;
 const MAX_ENTRIES = 3;
 const MAX_LABEL_LENGTH = 24;
 
-/** `hasSnapshotKey`: a band shows a snapshot, and has no room for that word. */
+/** `hasSnapshotKey`: a band shows a snapshot, and has no room for that word. The key gives way to mentions, so that it never adds a line. */
 export function drawMentions(
   source: MentionSource,
   mentions: readonly Mention[],
@@ -34,7 +34,7 @@ export function drawMentions(
   const list = further.join('\n');
   const more = html`<span class="quiet" title=${list}>${t.logOverview.more(further.length)}<span class="visually-hidden"> ${list}</span></span>`;
   const key = html`<span class="quiet log-key" aria-hidden="true"><span class="entry compacted">≤</span>${t.logOverview.snapshot}</span>`;
-  return html`<p class="log-mentions">${buttons}${further.length > 0 ? more : nothing}${hasSnapshotKey ? key : nothing}</p>`;
+  return html`<p class="log-mentions">${buttons}${further.length > 0 ? more : nothing}${hasSnapshotKey && buttons.length === 0 ? key : nothing}</p>`;
 }
 
 const wordsOf = (t: Strings, mention: Mention): string =>
@@ -45,7 +45,7 @@ function buttonOf({ t, gridAt, goTo }: MentionSource, mention: Mention): Templat
   const { why, first, count, servers } = mention;
   const grid: Grid = {
     ...gridAt({ first, count: Math.min(count, MAX_ENTRIES) }),
-    linesOf: (row, cell) => [shorten(row.labels.get(cell.first)?.[0] ?? '', MAX_LABEL_LENGTH)],
+    linesOf: (row, cell) => [abridge(row.labels.get(cell.first)?.[0] ?? '', MAX_LABEL_LENGTH)],
   };
   /** By index and term, so that an entry which several logs have appears once. */
   const entries = new Map<string, TemplateResult>();
@@ -74,5 +74,5 @@ function buttonOf({ t, gridAt, goTo }: MentionSource, mention: Mention): Templat
 function overwrittenEntry(t: Strings, { entry, was }: Overwritten): TemplateResult {
   const remark = was === 'uncommitted' ? '' : t.logs.was[was];
   const description = t.logOverview.overwrittenEntry(entry.term, entry.text, remark);
-  return html`<span class="overwritten ${remark ? 'alarming' : 'term-0'}" data-was=${was} role="img" aria-label=${description}><span class="entry-term">${entry.term}</span> <span class="entry-text">${shorten(entry.text, MAX_LABEL_LENGTH)}</span> ${remark}</span>`;
+  return html`<span class="overwritten ${remark ? 'alarming' : 'term-0'}" data-was=${was} role="img" aria-label=${description}><span class="entry-term">${entry.term}</span> <span class="entry-text">${abridge(entry.text, MAX_LABEL_LENGTH)}</span> ${remark}</span>`;
 }

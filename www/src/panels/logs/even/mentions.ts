@@ -47,14 +47,18 @@ export function unsettledEntries({ rows, reference }: LogState, run: Run, histor
   return isOpen ? [...conflicts, single('change', latest.index, [reference.id])] : conflicts;
 }
 
-/** Leaves out what has a cell in the window. Servers that have the same reason at the same indexes share a mention. */
+/**
+ * Leaves out what has a cell in the window. Servers that have the same reason from the same index on share a mention, which ends with
+ * the longest of them. Otherwise it would split whenever an entry is on its way from one to another.
+ */
 export function mentionsBeside(window: Span, mentions: readonly Mention[]): Mention[] {
   const groups = new Map<string, Mention>();
   for (const one of mentions) {
     if (one.why !== 'overwritten' && contains(window, one.first)) continue;
-    const key = `${one.why} ${one.first} ${one.count}`;
-    const servers = new Set([...(groups.get(key)?.servers ?? []), ...one.servers]);
-    groups.set(key, { ...one, servers: [...servers].sort((a, b) => a - b) });
+    const key = `${one.why} ${one.first}`;
+    const group = groups.get(key) ?? one;
+    const servers = [...new Set([...group.servers, ...one.servers])].sort((a, b) => a - b);
+    groups.set(key, { ...one, count: Math.max(group.count, one.count), servers });
   }
   return [...groups.values()];
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LogState } from '../../../model/logs/log-cells.js';
 import { ColumnSizer, type Room } from './sizing.js';
+import { wrap } from './wrap.js';
 
 const LAPTOP: Room = { widthPx: 422, hasSpareHeight: true };
 const PHONE: Room = { widthPx: 308, hasSpareHeight: false };
@@ -33,10 +34,27 @@ test.each([
   expect(sizerWith(label).fit(room)).toEqual({ columns, lineCount });
 });
 
-test.each([40, 500])('a command of %i characters widens no column', (length) => {
+test.each([40, 500])('a command of %i characters gets the widest column', (length) => {
   const sizer = sizerWith(`x=${'a'.repeat(length)}`);
-  expect(sizer.fit(LAPTOP).columns).toBe(7);
+  expect(sizer.fit(LAPTOP).columns).toBe(4);
+  expect(sizer.fit(PHONE).columns).toBe(3);
   expect(sizer.measure(stateWith(`x=${'a'.repeat(length)}`))).toBe(false);
+});
+
+test.each([
+  ['email=alice@example.com', 'email=adam@example.com'],
+  ['primary=db-east.example.com', 'primary=db-west.example.com'],
+  ['primary=192.168.1.10', 'primary=192.168.2.10'],
+  ['account:alice=1200000', 'account:alice=1500000'],
+  ['order:1001:status=shipped', 'order:1002:status=shipped'],
+  ['owner=payment-service-worker-101', 'owner=payment-service-worker-201'],
+  ['收货地址=北京市海淀区中关村', '收货地址=北京市朝阳区中关村'],
+])('%s and %s look different', (one, other) => {
+  for (const room of [LAPTOP, PHONE, CROWDED]) {
+    const { columns, lineCount } = sizerWith(one).fit(room);
+    const drawn = (label: string): string[] => wrap(label, 1, lineCount, Math.floor(room.widthPx / columns));
+    expect(drawn(one)).not.toEqual(drawn(other));
+  }
 });
 
 test('the columns recover some entries after a long label has left the window, and the rows keep their height', () => {

@@ -24,7 +24,7 @@ const MIN_COLUMN_PX = 59;
 const MIN_COLUMNS = 4;
 /** It holds a dozen characters, such as "balance=1000", on one line. */
 const ORDINARY_COLUMN_PX = 100;
-/** The overview and two entries. Where four ordinary columns do not fit, the third entry is given up before the rows grow. */
+/** The overview and two entries. Where four ordinary columns do not fit, the third entry is given up before the rows grow or a label is cut. */
 const MIN_NARROW_COLUMNS = 3;
 /** A long label keeps the columns wide for so many entries after it has left the window, so that mixed labels do not make them flicker. */
 const HOLD_ENTRIES = 8;
@@ -58,18 +58,13 @@ export class ColumnSizer {
 
   fit({ widthPx, hasSpareHeight }: Room): Size {
     const needs = [...this.#needs.values()];
-    if (!hasSpareHeight) this.#hasNeededTwoLines ||= needs.some((need) => need[1] > widestPx(widthPx, 1));
+    if (!hasSpareHeight) this.#hasNeededTwoLines ||= needs.some((need) => need[1] > widestPx(widthPx));
     const lineCount = hasSpareHeight || this.#hasNeededTwoLines ? 2 : 1;
-    // A label that is cut even in the widest column does not widen any.
-    const wholePx = needs.map((need) => Math.ceil(need[lineCount])).filter((px) => px <= widestPx(widthPx, lineCount));
-    const columnPx = wholePx.reduce((most, px) => Math.max(most, px), MIN_COLUMN_PX);
-    return { columns: columnsOf(widthPx, columnPx, lineCount), lineCount };
+    const columnPx = needs.reduce((most, need) => Math.max(most, Math.ceil(need[lineCount])), MIN_COLUMN_PX);
+    return { columns: Math.max(fewestColumns(widthPx), Math.floor(widthPx / columnPx)), lineCount };
   }
 }
 
-const fewestColumns = (widthPx: number, lineCount: LineCount): number =>
-  lineCount === 1 && widthPx < MIN_COLUMNS * ORDINARY_COLUMN_PX ? MIN_NARROW_COLUMNS : MIN_COLUMNS;
-const widestPx = (widthPx: number, lineCount: LineCount): number =>
-  Math.floor(widthPx / fewestColumns(widthPx, lineCount));
-const columnsOf = (widthPx: number, columnPx: number, lineCount: LineCount): number =>
-  Math.max(fewestColumns(widthPx, lineCount), Math.floor(widthPx / columnPx));
+const fewestColumns = (widthPx: number): number =>
+  widthPx < MIN_COLUMNS * ORDINARY_COLUMN_PX ? MIN_NARROW_COLUMNS : MIN_COLUMNS;
+const widestPx = (widthPx: number): number => Math.floor(widthPx / fewestColumns(widthPx));

@@ -30,7 +30,7 @@ const BAND_MARGINS_PX = 6;
 /** The border and the margins of a snapshot's cell. */
 const SNAPSHOT_FRAME_PX = 5;
 
-/** A click on older entries goes to those under the pointer, and one on newer entries returns to the newest. */
+/** A click on older entries goes to those under the pointer, and one on newer entries towards the end. */
 export function drawOverview(
   source: OverviewSource & { t: Strings; columnPx: number; moveTo(index: number): void },
   { rows, axis, scale, first: windowFirst }: Grid,

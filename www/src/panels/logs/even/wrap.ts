@@ -1,12 +1,12 @@
 // Fits an entry's label into a column of a given width. This needs no DOM.
 
 import { widthOf } from '../../../ui/graphics/letters.js';
-import { shorten } from '../../../util/shorten.js';
+import { graphemes } from '../../../util/graphemes.js';
 
 /** How many lines of text a row has. */
 export type LineCount = 1 | 2;
 
-/** The fewest lines on which a label is whole. If there are none, its key and its value each lose their middle. */
+/** The fewest lines on which a label is whole. If there are none, its key and its value are each abridged. */
 export function wrap(label: string, term: number, lineCount: LineCount, columnPx: number): string[] {
   const roomPx = columnPx - framePx(term);
   const whole = formsOf(label, lineCount).find((form) => formPx(form) <= roomPx);
@@ -18,6 +18,14 @@ export function wrap(label: string, term: number, lineCount: LineCount, columnPx
 /** The narrowest column in which a label is whole. It is infinite for a label that no column could hold. */
 export const leastColumnPx = (label: string, term: number, lineCount: LineCount): number =>
   framePx(term) + Math.min(...formsOf(label, lineCount).map(formPx));
+
+/** At most `length` characters: mostly the start of a text, and a little of its end, where a counter would differ. */
+export function abridge(text: string, length: number): string {
+  const letters = graphemes(text);
+  if (letters.length <= length) return text;
+  const end = Math.floor(length * END_SHARE);
+  return `${letters.slice(0, length - end - 1).join('')}…${letters.slice(letters.length - end).join('')}`;
+}
 
 /** A label on one line, and then on two, the most even first. */
 function formsOf(label: string, lineCount: LineCount): string[][] {
@@ -32,8 +40,8 @@ const brokenAt = (label: string, pattern: RegExp): string[][] =>
 function cut(line: string, sizePx: number, roomPx: number): string {
   if (widthOf(line, sizePx, 'tight') <= roomPx) return line;
   let text = line;
-  for (let length = MAX_CUT_LENGTH; length >= MIN_CUT_LENGTH; length -= 2) {
-    text = shorten(text, length);
+  for (let length = MAX_CUT_LENGTH; length >= MIN_CUT_LENGTH; length--) {
+    text = abridge(text, length);
     if (widthOf(text, sizePx, 'tight') + ELLIPSIS_EXTRA_PX <= roomPx) break;
   }
   return text;
@@ -57,6 +65,8 @@ const DIGIT_PX = 7;
 const ELLIPSIS_EXTRA_PX = 4;
 /** A longer label is not measured. */
 const MAX_WHOLE_LENGTH = 120;
-/** Lengths for `shorten`. The least leaves one character at each end. */
+/** The part of an abridged text that comes from its end. */
+const END_SHARE = 0.25;
+/** Lengths for `abridge`. The least leaves one character of the end. */
 const MAX_CUT_LENGTH = 24;
 const MIN_CUT_LENGTH = 4;
