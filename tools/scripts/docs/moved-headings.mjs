@@ -24,7 +24,7 @@ export const movedHeadings = () => JSON.parse(readFileSync(at(TABLE), 'utf8'));
 export function checkMovedHeadings(table, headings) {
   const problems = Object.entries(table).flatMap(([file, rows]) =>
     Object.entries(rows).flatMap(([id, address]) => {
-      const [page, heading] = address.split('#');
+      const [page, heading = ''] = address.split('#');
       if (!headings.has(file)) return [`${file} is not a page of the manual`];
       if (headings.get(file)?.has(id)) return [`${file}#${id} is still a heading; remove its row`];
       return headings.get(page || file)?.has(heading) ? [] : [`${file}#${id} leads to ${address}, which is no heading`];
