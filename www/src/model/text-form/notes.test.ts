@@ -57,6 +57,12 @@ test('hide suggests a word, and can name a server that a later line adds', async
   expect(parseHide('C', displayOf(cluster).names)).toEqual([{ kind: 'hidden', what: 3 }]);
 });
 
+test('hide takes a name in quotes, as other lines do', async () => {
+  expect(optionsIn('hide "New York" legend “San José”')).toEqual({ hide: 'New_York legend San_José' });
+  using cluster = await open('servers Oslo "New York" / hide "New York" / elect Oslo');
+  expect(parseHide('New_York', displayOf(cluster).names)).toEqual([{ kind: 'hidden', what: 2 }]);
+});
+
 test('hide lines add up, and an attribute without a known word hides nothing', () => {
   expect(optionsIn('hide legend, S3 # why\nhide: timers')).toEqual({ hide: 'legend S3 timers' });
   expect(optionsIn('{\n"hide": "legend"\n}')).toEqual({});

@@ -150,7 +150,7 @@ describe.each(sampledInCi(TEXTS, { stride: 12 }))('%s', { tags: 'full' }, (_, te
       throw error;
     });
     expectArrows(figure);
-    const captionAtEnd = await recordWithAllViews(`${without(given, 'highlight|> Look')}\n> Look.`);
+    const captionAtEnd = await recordWithAllViews(`${without(given, 'highlight|note|> Look')}\n> Look.`);
     expectArrows(captionAtEnd);
     const story = stillAt(captionAtEnd, undefined, 'en').still.scenes[0]?.story;
     const playsBeforeCaption = story && startOf(story).timeMs < (story.stops[0] ?? endOf(story)).timeMs;
