@@ -73,6 +73,15 @@ test.for([
   await expect(isPlaying(page.locator('raft-playground'))).resolves.toBe(false);
 });
 
+test("with reduced motion, a figure without controls or a loop opens at its start, for the page's own Next", async () => {
+  const page = await open(markup('show="ring logs caption" autoplay controls="none"'), { reducedMotion: 'reduce' });
+  const figure = page.locator('raft-playground');
+  await figure.locator('[part~="node"]').first().waitFor();
+  await expect(timeOf(figure)).resolves.toBe(0);
+  await figure.evaluate((it: RaftPlayground) => it.playTo(1));
+  await expect.poll(() => page.locator('[part="caption"]').textContent()).toBe('One.');
+});
+
 test.for([
   ['a figure', 'show="ring caption" start="1"'],
   ['the Sandbox', 'controls="full" loading="eager" start="2"'],

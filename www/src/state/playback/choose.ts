@@ -44,9 +44,12 @@ export class PlaybackChooser {
     return this.#choiceKey !== this.#choiceKeyFor(run);
   }
 
-  /** With reduced motion, a figure that has `autoplay` and no controls stays a still picture, so it opens at its main caption. */
+  /**
+   * With reduced motion, a looping animation without controls stays a still picture, so it opens at its main caption.
+   * Without `loop`, the page may step through the figure with buttons of its own.
+   */
   #withOpening(figure: FigureOptions): FigureOptions {
-    const staysStill = figure.autoplay && !figure.controls && this.#store.state.still;
+    const staysStill = figure.autoplay && figure.loop && !figure.controls && this.#store.state.still;
     return staysStill && figure.start === null ? { ...figure, rest: figure.rest ?? '' } : figure;
   }
 

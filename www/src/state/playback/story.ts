@@ -1,5 +1,6 @@
 import { isAnswer } from '../../model/figure/caption-view.js';
 import { displayOf } from '../../model/figure/display.js';
+import { showsText } from '../../model/figure/figure.js';
 import { restAfterSlowdown, slowdownBefore } from '../../model/figure/pace.js';
 import { momentAt, type Stop, type Story } from '../../model/figure/story.js';
 import { pictureKey } from '../story/story-pictures.js';
@@ -35,7 +36,8 @@ export class StoryPlayback extends Playback {
   /** The story, if its short actions are slowed: where a caption is read during its action, and the author has set no speed. */
   get #slowedStory(): Story | null {
     const { surface, host } = this.store;
-    return surface.showsComingCaption && !host.markup.figure()?.hasSpeed ? this.story : null;
+    const figure = host.markup.figure();
+    return surface.showsComingCaption && showsText(figure) && !figure?.hasSpeed ? this.story : null;
   }
 
   protected override lastStepOf(story: Story): number {

@@ -90,6 +90,10 @@ test.for<[string, Setting]>([
   await expect(measure(setting)).resolves.toMatchObject({ action: near(500), rest: near(readingMs(ARRIVES)) });
 });
 
+test('a figure that shows no caption is not slowed', async () => {
+  await expect(measure({ figure: { show: 'ring' } })).resolves.toMatchObject({ action: near(500) });
+});
+
 test('playTo keeps the even pace, and Next is slowed', async () => {
   const playTo = (store: Store) => store.playback?.playTo(3);
   const next = (store: Store) => playTo(store) && store.storyPlayer?.arriveWithin(2_000 * SPEED);
