@@ -1,6 +1,7 @@
 import { languageOf } from './element/attributes.js';
 import { Controller } from './element/controller.js';
 import { showLoadFailure } from './element/load-failure.js';
+import { defineProperties, takeEarlyValues } from './element/properties.js';
 import { json } from './engine/arguments.js';
 import type { BaselineRun } from './engine/baseline-run.js';
 import type { ContrastCluster } from './engine/contrast.js';
@@ -9,6 +10,9 @@ import type { RaftMoment } from './raft-playground.js';
 
 /** On a server, importing this file defines nothing. */
 const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
+
+const OBSERVED_ATTRIBUTES = ['scenario', 'variant', 'start', 'end', 'layout', 'lang', 'highlight', 'main-view'];
+const ATTRIBUTES = [...OBSERVED_ATTRIBUTES, 'theme', 'speed'];
 
 const LESSON: FigureOptions = {
   show: 'ring history',
@@ -50,16 +54,7 @@ const LESSON: FigureOptions = {
  * @csspart caption - The current caption.
  */
 export class RaftContrast extends Base {
-  static readonly observedAttributes = [
-    'scenario',
-    'variant',
-    'start',
-    'end',
-    'layout',
-    'lang',
-    'highlight',
-    'main-view',
-  ];
+  static readonly observedAttributes = OBSERVED_ATTRIBUTES;
 
   readonly #controller: Controller = new Controller(this, {
     code: () => import('./element/looks/contrast.js'),
@@ -96,8 +91,10 @@ export class RaftContrast extends Base {
       else if (type === 'step') this.dispatchEvent(new Event('raft-step'));
     },
   });
+  readonly #earlyValues = takeEarlyValues(this, ATTRIBUTES);
 
   connectedCallback(): void {
+    Object.assign(this, Object.fromEntries(this.#earlyValues.splice(0)));
     this.#start();
   }
 
@@ -194,6 +191,8 @@ export class RaftContrast extends Base {
     void this.#controller.start();
   }
 }
+
+defineProperties(RaftContrast, ATTRIBUTES);
 
 /** If a page loads two versions, the first one defines the element. */
 if (globalThis.customElements && !customElements.get('raft-contrast')) {

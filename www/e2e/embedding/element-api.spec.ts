@@ -302,3 +302,59 @@ test.each([
   await expect.poll(() => page.evaluate(() => heard.error?.length)).toBe(2);
   expect(problems).toEqual([]);
 });
+
+test('every documented attribute has a property that writes it', QUICK, async () => {
+  const manifest = JSON.parse(readFileSync(new URL('../../../dist/custom-elements.json', import.meta.url), 'utf8'));
+  const elements: { tagName?: string; attributes: { name: string }[] }[] = manifest.modules.flatMap(
+    ({ declarations }: { declarations: unknown[] }) => declarations,
+  );
+  const pairs = elements.flatMap(({ tagName, attributes }) =>
+    tagName ? attributes.map(({ name }) => [tagName, name] as const) : [],
+  );
+  expect(pairs).toContainEqual(['raft-contrast', 'speed']);
+  const { page } = await embed('');
+  const written = await page.evaluate(
+    (all) =>
+      all.map(([tag, name]) => {
+        const element = document.createElement(tag);
+        const values = [true, false, '', null, 3, undefined, 'false'];
+        return [tag, name, values.map((value) => Object.assign(element, { [name]: value }).getAttribute(name))];
+      }),
+    pairs,
+  );
+  expect(written).toEqual(pairs.map((pair) => [...pair, ['', null, '', null, '3', null, 'false']]));
+});
+
+test('only a function replaces the method highlight, also that of a subclass', QUICK, async () => {
+  const { page } = await embed('');
+  const calls = await page.evaluate(() => {
+    const calls: string[] = [];
+    const Playground = customElements.get('raft-playground') as new () => Playground;
+    class Logged extends Playground {
+      override highlight(targets: string | null): void {
+        calls.push(`subclass ${targets}`);
+        super.highlight(targets);
+      }
+    }
+    customElements.define('logged-figure', Logged);
+    const element = document.createElement('logged-figure') as Logged;
+    for (const value of ['S1', {}, (targets: string) => calls.push(`replacement ${targets}`), 'S2'])
+      Object.assign(element, { highlight: value }).highlight(element.getAttribute('highlight'));
+    return calls;
+  });
+  expect(calls).toEqual(['subclass S1', 'subclass [object Object]', 'replacement [object Object]', 'replacement S2']);
+});
+
+test('properties that are assigned before the element is defined take effect', async () => {
+  const early =
+    "Object.assign(document.querySelector('raft-playground'), { highlight: 'S2', height: 333, loop: false })";
+  const { element, problems } = await embed(
+    `<raft-playground show="ring" loop></raft-playground><script>${early}</script>`,
+  );
+  await element.locator('.server.highlighted[data-server="2"]').waitFor();
+  await expect.poll(() => element.getAttribute('loop')).toBeNull();
+  await expect.poll(async () => (await element.boundingBox())?.height).toBe(333);
+  await element.evaluate((node: Playground) => node.highlight('S1'));
+  await element.locator('.server.highlighted[data-server="1"]').waitFor();
+  expect(problems).toEqual([]);
+});

@@ -1,5 +1,5 @@
 import MarkdownIt from 'markdown-it';
-import type { RaftPlayground } from 'raft-playground';
+import { RaftPlayground } from 'raft-playground';
 import 'raft-playground/contrast';
 import { attach } from 'raft-playground/devtools';
 import { Cluster, isRaftError, RaftError } from 'raft-playground/engine';
@@ -18,6 +18,18 @@ element.addEventListener('click', ({ clientX }) => clientX.toFixed());
 // @ts-expect-error: this event has no term.
 element.addEventListener('step', ({ detail }) => detail.term);
 document.querySelector('raft-contrast')?.addEventListener('error', ({ detail }) => detail.message.length);
+
+export class LoggedFigure extends RaftPlayground {
+  override highlight(targets: string | null): void {
+    console.log(targets);
+    super.highlight(targets);
+  }
+
+  /** A subclass may use the name of an attribute. */
+  start(): void {
+    this.play();
+  }
+}
 
 const cluster = await Cluster.create({ servers: 3, seed: 1 });
 export const held: boolean = cluster.runUntil({ type: 'leader' }).held;

@@ -1,0 +1,4 @@
+import { mount as mountComponent } from 'svelte';
+import Figure from './Figure.svelte';
+
+export const mount = (target) => mountComponent(Figure, { target });

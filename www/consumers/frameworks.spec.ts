@@ -1,0 +1,108 @@
+// A figure whose attributes are the props of a real React, Vue or Svelte component.
+
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { RaftPlayground } from '../src/raft-playground.js';
+import { serve, visit } from './support/browser.js';
+import { Project } from './support/project.js';
+
+type Props = Record<string, unknown>;
+
+declare global {
+  function defineElement(): Promise<void>;
+  function mountFigure(framework: string, props: Props): Promise<void>;
+  function setProps(props: Props): void;
+}
+
+const TOOLS = [
+  'react@19.2.9',
+  'react-dom@19.2.9',
+  'vue@3.5.49',
+  'svelte@5.65.0',
+  '@mdx-js/mdx@3.1.1',
+  'esbuild@0.28.2',
+];
+const SOURCE = 'servers 3\nelect S1\n> One.\ncrash S1\nelect S2\n> Two.';
+const FIGURE = { source: SOURCE, show: 'ring caption' };
+
+let project: Project;
+beforeAll(async () => {
+  project = await Project.with(TOOLS, 'frameworks');
+  await project.run(process.execPath, ['build.js']);
+});
+
+async function open(framework: string, props: Props, { isDefinedLate = false } = {}) {
+  const { page, problems } = await visit(await serve(project.folder));
+  const figure = page.locator('raft-playground');
+  if (!isDefinedLate) await page.evaluate(() => defineElement());
+  await page.evaluate(({ framework, props }) => mountFigure(framework, props), { framework, props });
+  await figure.waitFor({ state: 'attached' });
+  await page.evaluate(() => defineElement());
+  await figure.locator('[part~="node"]').first().waitFor();
+  return {
+    page,
+    problems,
+    figure,
+    change: (next: Props) => page.evaluate((all) => setProps(all), { ...FIGURE, ...next }),
+    isPlaying: () => figure.evaluate((it: RaftPlayground) => it.playing),
+    caption: () => figure.locator('[part~="caption"]').textContent(),
+    highlighted: () =>
+      figure.locator('.server.highlighted').evaluateAll((all) => all.map((one) => one.getAttribute('data-server'))),
+  };
+}
+
+describe.for(['React', 'Vue', 'Svelte'])('%s', (framework) => {
+  const options = framework === 'Svelte' ? {} : { tags: 'quick' };
+
+  test.for([false, true])(
+    'highlight is a prop and stays a method (defined late: %s)',
+    options,
+    async (isDefinedLate) => {
+      const { page, problems, change, highlighted } = await open(
+        framework,
+        { ...FIGURE, highlight: 'S2' },
+        { isDefinedLate },
+      );
+      await expect.poll(highlighted).toEqual(['2']);
+      await change({ highlight: 'S1' });
+      await expect.poll(highlighted).toEqual(['1']);
+      await change({});
+      await expect.poll(highlighted).toEqual([]);
+      await page.getByRole('link', { name: 'The third server' }).hover();
+      await expect.poll(highlighted).toEqual(['3']);
+      expect(problems).toEqual([]);
+    },
+  );
+
+  test('autoplay and rest take booleans, strings and numbers', options, async () => {
+    const { figure, problems, change, isPlaying, caption } = await open(framework, {
+      ...FIGURE,
+      autoplay: false,
+      rest: true,
+    });
+    await expect.poll(caption).toBe('Two.');
+    await expect(isPlaying()).resolves.toBe(false);
+
+    await change({ rest: 1 });
+    await expect.poll(caption).toBe('One.');
+    await change({ rest: '' });
+    await expect.poll(caption).toBe('Two.');
+    await change({ autoplay: true, rest: false });
+    await expect.poll(isPlaying).toBe(true);
+    await change({ lang: 'zh' });
+    await expect.poll(() => figure.evaluate((it) => it.matches('[lang="zh"]:not([autoplay],[rest])'))).toBe(true);
+    await change({});
+    await expect.poll(() => figure.getAttribute('lang')).toBeNull();
+    expect(problems).toEqual([]);
+  });
+});
+
+test('React gives the element the options of a block from the remark plugin', { tags: 'quick' }, async () => {
+  const block = ['```raft', 'rest', 'loop', 'autoplay', 'height 320', SOURCE, '```'].join('\n');
+  const props = JSON.parse(await project.run(process.execPath, ['post.js', block]));
+  const { figure, problems, isPlaying } = await open('React', props);
+  await expect(figure.evaluate((it) => it.matches('[rest=""][loop=""][autoplay=""][height="320"]'))).resolves.toBe(
+    true,
+  );
+  await expect.poll(isPlaying).toBe(true);
+  expect(problems).toEqual([]);
+});
