@@ -12,6 +12,7 @@ import { bundlerImports } from './tools/scripts/build/package/bundlers.mjs';
 import { sourceOf } from './tools/scripts/build/paths.mjs';
 import { plainImports } from './tools/scripts/build/plain-imports.mjs';
 import { isRecordedModule, recordedModules } from './tools/scripts/build/recorded-runs.mjs';
+import { shortLines } from './tools/scripts/build/short-lines.mjs';
 import { CSS_TARGET } from './tools/scripts/build/supported-browsers.mjs';
 import { translatedTexts } from './tools/scripts/build/translated-texts.mjs';
 import { buildBriefs } from './tools/scripts/site/build-briefs.js';
@@ -96,6 +97,7 @@ export default defineConfig({
     translatedTexts,
     bakedFiles(ALL_PARTS),
     withoutEmptyMaps,
+    shortLines,
   ],
   // Views only draw; the base class for elements that `lit` also brings would go with every page unused.
   resolve: { alias: [{ find: /^lit$/, replacement: 'lit/html.js' }] },

@@ -33,6 +33,20 @@ test('each built entry point exports the names of its source and no others', { t
   }
 });
 
+test.for([
+  ['engine.js', '(await api.Cluster.create({ servers: 3 })).submit("x=1")'],
+  ['engine.js', '(await api.Cluster.create({ servers: 3 })).crash(9)'],
+  ['engine.js', 'await api.Cluster.create({ servers: 0 })'],
+  ['node.js', 'await api.RaftNode.create({})'],
+  ['devtools.js', 'api.attach(null)'],
+] as const)('Node prints little code before an uncaught error of %s: %s', { tags: 'quick' }, async ([file, call]) => {
+  const code = `const api = await import(${JSON.stringify(join(dist, file))}); ${call}`;
+  const printed = await inNode(code).catch(({ stderr }) => String(stderr));
+  const before = printed.search(/^\w+( \[RaftError\])?: /m);
+  expect(printed.slice(before)).toMatch(/^.*RaftError/);
+  expect(before).toBeLessThan(2_000);
+});
+
 test('the built element can be imported on a server', async () => {
   const code = `
     const { RaftPlayground } = await import(${JSON.stringify(join(dist, 'raft-playground.js'))});
