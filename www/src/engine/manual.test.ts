@@ -3,7 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster, type ClusterConfig, RaftError, type RpcView } from '../engine.js';
+import { en } from '../i18n/en/index.js';
+import { chineseError } from '../i18n/zh/errors.js';
 import { chineseEvent } from '../i18n/zh/events.js';
+import { zh } from '../i18n/zh/index.js';
 
 /** A cluster with manual delivery in which S1 leads term 1 and has committed its no-op. */
 async function led(config: Partial<ClusterConfig> = {}): Promise<Cluster> {
@@ -369,3 +372,63 @@ test.each(['TextDecoder', 'TextEncoder'])('without %s, the error names that glob
     message: expect.stringContaining(`lacks a global that the engine needs (${name} is not defined)`),
   });
 });
+
+test('the chunks of a snapshot and their replies have different summaries', async () => {
+  const cluster = await led({ spares: 1, options: { maxSnapshotChunkBytes: 8 } });
+  cluster.propose(1, 'key=a value of several chunks');
+  cluster.deliverAll();
+  cluster.snapshot(1);
+  cluster.changeMembership({ addLearner: 4 });
+  const seen = [];
+  while (cluster.messages().length > 0) {
+    const message = first(cluster.messages({ payloads: false }));
+    if (message.kind.startsWith('InstallSnapshot')) seen.push(message);
+    cluster.deliver(message);
+  }
+  const summaries = seen.map(({ summary }) => summary);
+  expect(summaries[0]).toBe('InstallSnapshot S1→S4 term 1 up to 2, chunk at offset 0');
+  expect(summaries).toContain('InstallSnapshotReply S4→S1 term 1 chunk received, next offset 8');
+  expect(summaries.filter((summary) => summary.includes('last chunk at offset'))).toHaveLength(1);
+  expect(seen.map(en.messageLine)).toEqual(summaries);
+  for (const lines of [summaries, seen.map(zh.messageLine)]) expect(new Set(lines).size).toBe(seen.length);
+});
+
+test.for(['deliver', 'drop', 'duplicate', 'hold'] as const)(
+  '%s without a match names the kinds in flight',
+  async (call) => {
+    const cluster = await led();
+    const refusal = () => errorOf(() => cluster[call]({ kind: 'InstallSnapshot' }));
+    const released = {
+      code: 'unknownMessage',
+      reason: 'noMatchingMessage',
+      args: { pattern: 'the oldest InstallSnapshot' },
+    };
+    expect(refusal()).toMatchObject(released);
+    expect(refusal().message).toBe('cannot find the oldest InstallSnapshot: no message is in flight');
+    expect(chineseError(refusal())).toContain('没有任何在途消息');
+    cluster.heartbeat(1);
+    cluster.deliver({ to: 2 });
+    expect(refusal()).toMatchObject(released);
+    expect(refusal().message).toMatch(
+      /no such message is in flight. Kinds in flight: AppendEntries, AppendEntriesReply$/,
+    );
+    expect(chineseError(refusal())).toContain('类型有：AppendEntries, AppendEntriesReply');
+  },
+);
+
+test.for([
+  { crashed: [4], voters: [1, 4], copies: '1 of the 2', of: 'new' },
+  { crashed: [3, 4], voters: [1, 2], copies: '2 of the 3', of: 'old' },
+])(
+  'a blocked commit or read names the $of voters of a joint configuration',
+  async ({ crashed, voters, copies, of }) => {
+    const cluster = await led({ servers: 4 });
+    for (const server of crashed) cluster.crash(server);
+    cluster.changeMembership({ voters });
+    cluster.client('a').get('x');
+    cluster.deliverAll();
+    const { commitBlocked, readBlocked } = cluster.inspect(1);
+    expect(commitBlocked).toContain(`${copies} copies needed among the ${of} voters`);
+    expect(readBlocked).toContain(`${copies} confirmations needed among the ${of} voters`);
+  },
+);

@@ -15,6 +15,11 @@ export const ENGINE = {
   notLoaded: ['loadFailed', '{name} could not be loaded: {cause}'],
   compressedHistory: ['invalidHistory', 'the history is compressed ({format}); decompress it first'],
   noSuchServer: ['unknownServer', 'there is no server {server}; they are 1 to {count}'],
+  nothingInFlight: ['unknownMessage', 'cannot find {pattern}: no message is in flight'],
+  otherMessagesInFlight: [
+    'unknownMessage',
+    'cannot find {pattern}: no such message is in flight. Kinds in flight: {kinds}',
+  ],
   linkVersion: ['unsupportedLink', 'this link does not begin with {prefix}; it was made by another version'],
   linkTooLong: ['badLink', 'this link is too long'],
   linkDamaged: ['badLink', 'this link is damaged: it may have been cut off when it was copied'],

@@ -1,5 +1,6 @@
 import type { EventRecord, MarkerRecord, MessageRecord, ServerRecord, ViolationRecord } from '../generated/glue.js';
 import type { Fact, MessageData, ReadBlock, TransferBlock } from './catalog/types.js';
+import { commitVoters, readVoters } from './majority.js';
 import type { CommitBlock, EventView, Happening, Marker, MessageView, ServerView, ViolationView } from './views.js';
 import { englishBlock, englishEvent, englishFact, englishMessage, englishViolation } from './wording/events.js';
 
@@ -35,7 +36,7 @@ export function tellMarker(record: MarkerRecord): Marker {
 
 export function tellMessage(record: MessageRecord): MessageView {
   const data = record.data as MessageData;
-  return { ...record, data, summary: englishMessage(data) };
+  return { ...record, data, summary: englishMessage(data, record.rpc) };
 }
 
 export function tellViolation(record: ViolationRecord): ViolationView {
@@ -50,18 +51,22 @@ export function tellViolation(record: ViolationRecord): ViolationView {
   };
 }
 
-export function tellServer(record: ServerRecord): ServerView {
+/** `needsMajority` says whether the rule `majority` is on. */
+export function tellServer(record: ServerRecord, needsMajority: () => boolean): ServerView {
   const { id } = record;
   const commitBlock = record.commitBlock as CommitBlock | null;
   const readBlock = record.readBlock as ReadBlock | null;
   const transferBlock = record.transferBlock as TransferBlock | null;
+  const { joint } = record.configuration;
+  const commitOf = joint && commitBlock ? commitVoters(record as ServerView, needsMajority()) : 'all';
+  const readOf = joint && readBlock ? readVoters(record as ServerView, needsMajority()) : 'all';
   return {
     ...record,
     commitBlock,
     readBlock,
     transferBlock,
-    commitBlocked: commitBlock && englishBlock.commit(id, commitBlock),
-    readBlocked: readBlock && englishBlock.read(id, readBlock),
+    commitBlocked: commitBlock && englishBlock.commit(id, commitBlock, commitOf),
+    readBlocked: readBlock && englishBlock.read(id, readBlock, readOf),
     transferBlocked: transferBlock && englishBlock.transfer(id, transferBlock),
   };
 }

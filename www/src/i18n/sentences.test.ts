@@ -52,7 +52,8 @@ test('every event, message, hindrance and violation of every scenario is said in
     const cluster = await Cluster.fromScenario(readFileSync(new URL(`scenarios/${file}`, ROOT), 'utf8'));
     for (const look of [0.3, 0.6, 1]) {
       cluster.runScript({ maxSteps: Math.round(look * 2_000) });
-      for (const { summary, data } of cluster.messages()) problems.push(...wrong(summary, chineseMessage(data)));
+      for (const { summary, data, rpc } of cluster.messages())
+        problems.push(...wrong(summary, chineseMessage(data, rpc)));
       for (const { id } of cluster.frame().servers) {
         for (const [english, chinese] of blocks(cluster.inspect(id))) problems.push(...wrong(english, chinese));
       }

@@ -71,7 +71,7 @@ reasons! {
         InvalidLink server_in_two_groups(server) "S{server} is in two groups";
         UnknownMessage message_not_in_flight(message)
             "message {message} is not in flight: it was delivered or lost, or never sent";
-        UnknownMessage no_matching_message(pattern) "no message in flight is {pattern}";
+        UnknownMessage no_matching_message(pattern) "cannot find {pattern}: no such message is in flight";
         ServerCrashed server_crashed(server) "S{server} is crashed; restart it first";
         Refused server_paused(server) "S{server} is paused; resume it first";
         ServerRunning server_not_crashed(server) "S{server} is not crashed";

@@ -37,7 +37,7 @@ pub enum Membership {
     Replace {
         /// The voters of C_new.
         voters: Vec<u64>,
-        /// The learners of C_new.
+        /// The learners of C_new, none by default. A member that is in neither list is removed.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         #[cfg_attr(feature = "ts", tsify(optional))]
         #[cfg_attr(test, schemars(default))]

@@ -323,6 +323,9 @@ describe('bad input', () => {
     expectRefusal(node, 'tooLarge', () => node.propose('12345'));
     expectRefusal(node, 'notApplied', () => node.compact(9, ''));
     expectRefusal(node, 'notCaughtUp', () => node.changeMembership({ type: 'addVoter', id: 4 }));
+    expect(() => node.changeMembership({ type: 'addVoter', id: 4 })).toThrow(
+      "first call changeMembership({ type: 'addLearner'",
+    );
     expectRefusal(node, 'notAVoter', () => node.transferLeadership(4));
     node.dispose();
     node.dispose();

@@ -181,8 +181,13 @@ async function instantiate(wasm: NodeOptions['wasm']): Promise<Glue> {
   }
 }
 
+const ADD_LEARNER_FIRST = ". If it is no learner yet, first call changeMembership({ type: 'addLearner', id })";
+
 /** Anything but a refusal from Rust is a trap, after which the instance cannot be trusted. */
 function translate(error: unknown): RaftError {
-  if (isErrorShape(error)) return new RaftError(error.code, error.message, error.details);
+  if (isErrorShape(error)) {
+    const advice = error.code === 'notCaughtUp' ? ADD_LEARNER_FIRST : '';
+    return new RaftError(error.code, error.message + advice, error.details);
+  }
   return new RaftError('panic', `this node has failed, which is a bug in raft-playground (${String(error)})`);
 }

@@ -197,7 +197,10 @@ export interface Ready {
   events: NodeEvent[];
 }
 
-/** A change of one member (dissertation §4.1), or of any number through joint consensus (§6). */
+/**
+ * A change of one member (dissertation §4.1), or of any number through joint consensus (§6). `replace` removes every member that is in
+ * neither list, and `learners` is empty by default. So list the learners that stay: `{ type: 'replace', voters: [1, 2, 4], learners: [5] }`.
+ */
 export type MembershipChange =
   | { type: 'addLearner' | 'addVoter' | 'demote' | 'remove'; id: NodeId }
   | { type: 'replace'; voters: readonly NodeId[]; learners?: readonly NodeId[] };

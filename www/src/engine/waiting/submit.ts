@@ -4,6 +4,7 @@ import type { Membership } from '../../generated/glue.js';
 import * as is from '../arguments.js';
 import type { Cluster } from '../cluster.js';
 import { RaftError } from '../error.js';
+import { ROLE, STATUS } from '../frame.js';
 import { ALL_EVENTS } from '../last-events.js';
 import type { ActOutcome } from '../outcome.js';
 import { type ServerRef, serverId } from '../references.js';
@@ -52,7 +53,10 @@ export function submit(cluster: Cluster, request: string | Membership): Submissi
   const { voters, learners } = cluster.inspect(leader).configuration;
   const named = ('learners' in checked && checked.learners) || [];
   const joining = named.filter((id) => !voters.includes(id) && !learners.includes(id));
-  const entry = appendedEntry(cluster, leader, cluster.changeMembership(checked));
+  // Without a name, the change may reach a deposed leader. The name is part of the trace hash, so a sole leader gets none.
+  const leaders = cluster.frame().servers.filter(({ role, status }) => role === ROLE.leader && status === STATUS.up);
+  const outcome = cluster.changeMembership(checked, leaders.length > 1 ? { server: leader } : {});
+  const entry = appendedEntry(cluster, leader, outcome);
   return { ...entry, change: checked, ...(joining.length > 0 && { joining }) };
 }
 
@@ -61,6 +65,16 @@ function appendedEntry(cluster: Cluster, leader: number, { index, refused, first
   for (const { kind, data } of cluster.lastEvents({ since: firstEvent, limit: ALL_EVENTS, kinds: ['entriesAppended'] }))
     if (kind === 'entriesAppended' && data.last === index) return { index: data.last, term: data.term };
   const { text: cause = '', ...details } = refused ?? {};
-  const wording = { reason: 'requestRefused', args: { server: String(leader), cause } };
-  throw new RaftError('refused', `S${leader} refuses the request: ${cause}`, details, wording);
+  const spare = spareToAdd(cluster, refused);
+  const call = spare === null ? '' : `waitFor(cluster.submit({ addLearner: ${spare} }))`;
+  const wording = { reason: 'requestRefused', args: { server: String(leader), cause, ...(call && { call }) } };
+  const advice = call && `. First call ${call}`;
+  throw new RaftError('refused', `S${leader} refuses the request: ${cause}${advice}`, details, wording);
+}
+
+/** The server that a refused change would have made a voter, if it is not even a learner yet. */
+export function spareToAdd(cluster: Cluster, refused: ActOutcome['refused']): number | null {
+  if (refused?.reason.type !== 'notCaughtUp' || refused.leaderHint === null) return null;
+  const { node } = refused.reason;
+  return cluster.inspect(refused.leaderHint).configuration.learners.includes(node) ? null : node;
 }

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { seedsUpTo, sized } from '../../../testing/sized.js';
 import { Random } from '../../course/exercises/random.js';
 import { Cluster, type ClusterConfig, isRaftError, type Membership, RaftError, type Submission } from '../../engine.js';
+import { chineseError } from '../../i18n/zh/errors.js';
 
 const LOST = { code: 'timedOut', reason: 'submissionLost' };
 
@@ -72,6 +73,68 @@ describe('submit', () => {
     });
     expect(cluster.traceHash()).toBe(hash);
   });
+});
+
+describe('submit while a deposed leader still runs', () => {
+  test.for(seedsUpTo(sized({ ci: 20, full: 200 })))(
+    'seed %i: requests and refusals are the new leader’s',
+    async (seed) => {
+      using cluster = await Cluster.create({ servers: 5, spares: 2, seed, rules: { checkQuorum: false } });
+      const deposed = cluster.waitFor(() => cluster.leader());
+      cluster.waitFor(cluster.submit('x=1'));
+      // S1 keeps naming the deposed leader.
+      const minority = [deposed, deposed === 1 ? 2 : 1];
+      cluster.partition([minority, seedsUpTo(7).filter((id) => !minority.includes(id))]);
+      const leader = cluster.waitFor(() => cluster.leader() !== deposed && cluster.leader());
+      cluster.waitFor(cluster.submit('x=2'));
+      const { lastIndex } = cluster.log(deposed);
+
+      const change = cluster.submit({ addLearner: 6 });
+      expect(change.term).toBe(cluster.inspect(leader).currentTerm);
+      expect(thrownBy(() => cluster.submit({ addLearner: 7 }))).toMatchObject({
+        message: expect.stringMatching(`^S${leader} refuses`),
+        details: { reason: { type: 'changePending', index: change.index }, leaderHint: leader },
+      });
+      cluster.waitFor(change);
+      expect(cluster.inspect(leader).configuration.learners).toEqual([6]);
+      expect(cluster.inspect(deposed)).toMatchObject({ role: 'leader', status: 'up' });
+      expect(cluster.log(deposed).lastIndex).toBe(lastIndex);
+    },
+  );
+});
+
+// The hashes are those of release 0.1.16.
+test.for([
+  ['stays', 'c9b2eb26cf519426'],
+  ['pause', '2448f578cf254b04'],
+  ['crash', 'c250331bcce6d660'],
+] as const)(
+  'with one running leader, a submitted change keeps its trace hash (first leader: %s)',
+  async ([fault, hash]) => {
+    using cluster = await led({ spares: 1 });
+    if (fault !== 'stays') {
+      cluster[fault](1);
+      cluster.waitFor(() => cluster.leader());
+    }
+    cluster.waitFor(cluster.submit('x=1'));
+    cluster.waitFor(cluster.submit({ addLearner: 4 }));
+    expect(cluster.traceHash()).toBe(hash);
+  },
+);
+
+test('a refusal to make a spare a voter says what to call first', async () => {
+  using cluster = await led({ spares: 2 });
+  const refusal = () => thrownBy(() => cluster.submit({ voters: [2, 4, 5] })) as RaftError;
+  for (const spare of [4, 5]) {
+    const call = `waitFor(cluster.submit({ addLearner: ${spare} }))`;
+    expect(refusal().message).toContain(`First call ${call}`);
+    expect(chineseError(refusal())).toContain(`请先调用 ${call}`);
+    if (spare === 5) cluster.crash(spare);
+    cluster.submit({ addLearner: spare });
+    cluster.advance(100);
+  }
+  // S5 is a learner now, but has not caught up.
+  expect(refusal().message).toMatch(/S5 must be a learner that is caught up.*\)$/);
 });
 
 test('submit leaves it to the engine to require exactly one change', async () => {

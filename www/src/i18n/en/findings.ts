@@ -1,6 +1,6 @@
+import { amongVoters, englishBlock } from '../../engine/wording/events.js';
 import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../model/events/extra-timeouts.js';
 import type { Absence, Finding, Missing, UnknownCommit } from '../../model/findings.js';
-import { amongVoters, waitingRead } from './events.js';
 
 /** The end of a sentence that says that a server waits longer. */
 export function extraTimeoutInEnglish({ reasons }: ExtraTimeoutCause): string {
@@ -59,7 +59,7 @@ export function findingInEnglish(found: Finding): string {
     case 'transferring':
       return `S${found.leader} is transferring leadership to S${found.target} and accepts no commands. S${found.target} is known to have ${found.match} of ${found.last} entries.`;
     case 'readWaits':
-      return `${waitingRead(found.server, found.block, found.of)}.`;
+      return `${englishBlock.read(found.server, found.block, found.of)}.`;
     case 'clientsWait':
       return `Leader S${found.leader} has committed all its entries, but ${found.clients.length === 1 ? `client ${found.clients[0]} is` : `${found.clients.length} clients are`} still waiting for a reply.`;
     case 'idle':

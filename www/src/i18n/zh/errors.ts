@@ -21,7 +21,7 @@ export function chineseError({ code, message, details, reason = '', args = {} }:
   const place = line === undefined ? [path] : [`第 ${line} 行`, path.slice(`line ${line}: `.length)];
   const said =
     reason === 'requestRefused' && refusal
-      ? `S${args.server}：${chineseRefusal(refusal)}`
+      ? `S${args.server}：${chineseRefusal(refusal)}${args.call ? `；请先调用 ${args.call}` : ''}`
       : fill(REASONS[(args.template ?? reason) as keyof typeof REASONS], (name) =>
           name === 'known' ? args.known?.replaceAll(', ', '、') : args[name],
         );

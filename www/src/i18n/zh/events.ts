@@ -11,7 +11,8 @@ import type {
   VoteDenial,
 } from '../../engine/catalog/types.js';
 import type { CommitBlock, EventKind, Happening, StepDownCause } from '../../engine/views.js';
-import { givenSentence } from '../../engine/wording/events.js';
+import { givenSentence, isChunk } from '../../engine/wording/events.js';
+import type { RpcView } from '../../generated/glue.js';
 import type { CountedVoters, VoterSet } from '../../model/cluster/majority.js';
 import { chineseAction, compareAndSet } from './actions.js';
 import { chineseFact } from './facts.js';
@@ -39,10 +40,16 @@ export function chineseEvent({ kind, data, server, stepDownCause }: Happening): 
 }
 
 /** A message in one line. */
-export function chineseMessage(message: MessageData): string {
+export function chineseMessage(message: MessageData, rpc?: RpcView): string {
   const { kind, from, to, term } = message;
   const more = tail(message);
-  return `${kind} S${from}→S${to} 任期 ${term}${more === '' ? '' : `，${more}`}`;
+  return `${kind} S${from}→S${to} 任期 ${term}${more === '' ? '' : `，${more}`}${chunk(rpc)}`;
+}
+
+function chunk(rpc?: RpcView): string {
+  if (rpc?.type === 'InstallSnapshotReply' && rpc.nextOffset) return `，下一块的 offset 为 ${rpc.nextOffset}`;
+  if (rpc?.type !== 'InstallSnapshot' || !isChunk(rpc)) return '';
+  return `，${rpc.done ? '最后一块' : '本块'}的 offset 为 ${rpc.offset}`;
 }
 
 /** Why a commit, a read or a leadership transfer is waiting at a server. */

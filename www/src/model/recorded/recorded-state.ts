@@ -4,6 +4,7 @@ import { engineError } from '../../engine/reasons.js';
 import { type EventRef, eventId, type ServerRef, serverId } from '../../engine/references.js';
 import type { RunState } from '../../engine/run.js';
 import { tellMessage, tellServer, tellViolation } from '../../engine/telling.js';
+import { hasMajorityRule } from '../cluster/majority.js';
 import { envelopeOf } from '../events/event-facts.js';
 import {
   type ClientView,
@@ -73,7 +74,7 @@ export class RecordedState implements RunState {
     const { log, timer, deadlineMs, timeoutMs, durableIndex, clockRatePermille, votesGranted, member, ...rest } =
       this.#server(server);
     const { cut, held, flapping, details, state, durable, disk, configuration, progress, ...view } = rest;
-    return tellServer({
+    const record = {
       id: serverId(server),
       ...view,
       state: Object.fromEntries([...state].sort(([a], [b]) => (a < b ? -1 : 1))),
@@ -82,7 +83,8 @@ export class RecordedState implements RunState {
       disk: { ...disk },
       configuration: { ...configuration },
       progress: progress.map((one) => ({ ...one })),
-    });
+    };
+    return tellServer(record, () => hasMajorityRule(this));
   }
 
   details(server: ServerRef): ServerDetails {
