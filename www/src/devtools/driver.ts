@@ -3,6 +3,7 @@
 import type { DeliveryOptions } from '../engine/cluster.js';
 import type { FrameLink } from '../engine/frame.js';
 import * as shapes from '../engine/shapes.js';
+import { spareToAdd } from '../engine/waiting/submit.js';
 import type { Action, ActOutcome, Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
 import type { StagingMove } from '../model/staging-move.js';
@@ -35,7 +36,9 @@ export class Driver {
   act(action: (cluster: Cluster) => ActOutcome): void {
     this.#change(() => {
       const { refused, operation } = this.#breakpoints.act(this.#cluster, () => action(this.#cluster));
-      if (refused) console.warn('%s', `Refused: ${refused.text}`);
+      const spare = spareToAdd(this.#cluster, refused);
+      const advice = spare === null ? '' : `. First call raft.changeMembership({ addLearner: ${spare} })`;
+      if (refused) console.warn('%s', `Refused: ${refused.text}${advice}`);
       if (operation !== undefined) storeOf(this.#target)?.summary.noteRequest(operation);
     });
   }

@@ -202,3 +202,31 @@ test('help fits into 60 columns', async () => {
   expect(lines[0]).toContain('raft.elect(2)');
   expect(lines[0]?.split('\n').filter((line) => line.length > 60)).toEqual([]);
 });
+
+test('a call that takes an event says so when it gets a server, and so does the help', async () => {
+  const { raft } = await start();
+  for (const call of [raft.why, raft.source])
+    for (const server of ['leader', 'S1']) expect(() => call(server as never)).toThrow('takes an event or its id');
+  raft.help();
+  const help = lines.join().replace(/\s+/g, ' ');
+  expect(help).toContain('an event or its id, not a server');
+  expect(help).toContain('stuck? Read commitBlocked');
+});
+
+test('a refusal to make a spare a voter names the call that comes first', async () => {
+  using cluster = await Cluster.create({ servers: 3, spares: 1, seed: 4 });
+  const raft = attach(cluster);
+  raft.run(1_000);
+  raft.changeMembership({ addVoter: 4 });
+  expect(warnings).toEqual([expect.stringContaining('First call raft.changeMembership({ addLearner: 4 })')]);
+});
+
+test('the custom formatter collapses the events of a call, which stay a plain array', async () => {
+  const { raft } = await start();
+  const events = raft.run(500);
+  const [formatter] = Reflect.get(globalThis, 'devtoolsFormatters');
+  expect(Object.getPrototypeOf(events)).toBe(Array.prototype);
+  expect(formatter.header(events)).toEqual(['span', {}, `${events.length} events`]);
+  expect(formatter.body(events).slice(2)).toEqual(events.map((object) => ['div', {}, ['object', { object }]]));
+  for (const other of [[], [1], [...events, 1]]) expect(formatter.header(other)).toBeNull();
+});

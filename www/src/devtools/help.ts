@@ -12,7 +12,7 @@ const GROUPS = {
     ],
     elect: ['raft.elect(2)', 'Make a server leader, by a transfer or an election.'],
     write: ["raft.write('x', '1')", 'Write as the client "console".'],
-    crash: ["raft.crash('leader')", "Crash a server. Every call takes 2, 'S2' or 'leader'."],
+    crash: ["raft.crash('leader')", "Crash a server. A server is always 2, 'S2' or 'leader'."],
     servers: ['console.table(raft.servers())', 'Role, term, vote, indices and membership of every server.'],
   },
   'Advance the run': {
@@ -48,15 +48,21 @@ const GROUPS = {
     snapshot: ['raft.snapshot(1)', 'Take a snapshot and compact the log.'],
     changeMembership: [
       'raft.changeMembership({ addLearner: 4 })',
-      'Add a spare as a learner. Once it has caught up, { addVoter: 4 } promotes it. Also: remove, demote, voters.',
+      'Add a spare as a learner. Once it has caught up, { addVoter: 4 } promotes it. Also: remove, demote, and { voters, learners }, which removes every server that it does not list.',
     ],
   },
   'Inspect state and events': {
-    inspect: ['raft.inspect(1)', "Return a server's state, and show it in the Inspect tab."],
+    inspect: [
+      'raft.inspect(1)',
+      "Return a server's state, and show it in the Inspect tab. Why is it stuck? Read commitBlocked, readBlocked and transferBlocked.",
+    ],
     leader: ['raft.leader()', "The leader's number, or null."],
     log: ['console.table(raft.log(1))', 'The log of a server.'],
     last: ["raft.last('becomeLeader')", 'The latest event, optionally of one kind.'],
-    why: ["raft.why(raft.last('becomeLeader'))", 'Print the causes of an event. raft.why() explains the current step.'],
+    why: [
+      "raft.why(raft.last('becomeLeader'))",
+      'Print the causes of an event. It takes an event or its id, not a server. raft.why() explains the current step.',
+    ],
     source: ["raft.source(raft.last('voteGranted'))", 'The file and line of Rust that decided an event.'],
     diff: ['console.table(raft.diff(0, 10))', 'What changed between two steps.'],
     tracks: ['raft.tracks(true)', 'Draw servers and clients in the Performance panel.'],

@@ -10,14 +10,26 @@ export type EventRef = number | { id: number };
 export const UNTIL_IT_HAPPENS =
   'run until it has happened, for example with raft.run(1000), then pass raft.last(kind) or an id';
 
+const TAKES_AN_EVENT =
+  "This call takes an event or its id, such as raft.last('becomeLeader'). For a server, call raft.inspect(server)";
+
 /** The chain of causes of an event: the first cause first, the event itself last. */
 export function causeChain(cluster: Cluster, event: EventRef): EventView[] {
   // It comes from `raft.last(kind)`.
   if (event === undefined) throw new RaftError('invalidArgument', `there is no such event yet: ${UNTIL_IT_HAPPENS}`);
-  const id = is.count()(typeof event === 'object' && event !== null ? event.id : event, 'event');
+  const id = idOf(event);
   const chain = cluster.explain(id);
   if (chain.length === 0) throw new RaftError('invalidArgument', `there is no event ${id} on this branch`);
   return chain;
+}
+
+function idOf(event: EventRef): number {
+  try {
+    return is.count()(typeof event === 'object' && event !== null ? event.id : event, 'event');
+  } catch (error) {
+    if (!(error instanceof RaftError)) throw error;
+    throw new RaftError(error.code, `${error.message}. ${TAKES_AN_EVENT}`, error.details, error);
+  }
 }
 
 /** Reads the cluster at a recorded step, and returns it to where it was. */
