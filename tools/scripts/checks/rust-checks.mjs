@@ -9,7 +9,7 @@ import { MODULES, wasmCargo, XTASK } from '../build/wasm.mjs';
 import { lint } from './rust-lints.mjs';
 
 /** The commit whose public API later versions keep. */
-const RELEASE = 'e4ed7c4e';
+const RELEASE = '1d923e43';
 
 /** The published libraries. */
 const LIBRARIES = ['-p', 'raft-core', '-p', 'raft-sim'];
