@@ -20,6 +20,7 @@ export const RELEASES = [
   '0d83b5f3',
   '130fff52',
   'e4ed7c4e',
+  '1d923e43',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 

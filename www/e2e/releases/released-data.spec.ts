@@ -12,6 +12,7 @@ import { chooseFile, openBuild, shownCode } from '../support/build-page.js';
 import { openPanel, ready } from '../support/element.js';
 import { useSite, type VisitOptions } from '../support/harness.js';
 import { startStaticHost } from '../support/static-host.js';
+import { factsAt } from './figure-facts.js';
 import { shownMoments, shownRun } from './released-shown.js';
 
 const site = useSite();
@@ -310,6 +311,11 @@ test.for([
   ['e4ed7c4e', 'replaced'],
   ['e4ed7c4e', 'named'],
   ['e4ed7c4e', 'rows'],
+  ['1d923e43', 'made'],
+  ['1d923e43', 'edited'],
+  ['1d923e43', 'replaced'],
+  ['1d923e43', 'named'],
+  ['1d923e43', 'rows'],
 ] as const)('a run that %s put in a post has its captions at their steps: as %s', async ([release, state]) => {
   const { address, moments } = JSON.parse(fixture(release, 'embed-page.json'))[state];
   const { page, problems } = await site.visit(address);
@@ -469,6 +475,56 @@ describe.each(RELEASES.slice(14))('the rows of %s', (release) => {
     await page.getByRole('radio', { name: 'Rows', checked: true }).waitFor();
     await expect.poll(() => page.locator('raft-playground').getAttribute('show')).toBe('title rows caption');
     await expect.poll(() => servers(page).count()).toBe(5);
+    expect(problems).toEqual([]);
+  });
+});
+
+describe.each(RELEASES.slice(16))('the `note` and `hide` lines of %s', (release) => {
+  const MOMENTS = [
+    [23, 'S1 is elected.'],
+    [26, 'S1 sends the entry.'],
+    [48, 'All have it.'],
+  ];
+  const NOTES = [['leads term 1'], ['Store x = 1', '尚未提交'], ['<b>both</b> & committed']];
+  const OPTIONS = { viewport: { width: 680, height: 800 }, reducedMotion: 'reduce' } as const;
+
+  /** A note may be broken into lines. */
+  const drawnText = async (page: Page) => (await page.locator('.view text').allTextContents()).join(' ');
+
+  async function expectNotesAtTheirCaptions(page: Page): Promise<void> {
+    const drawnNotes = () => drawnText(page).then((text) => NOTES.flat().filter((note) => text.includes(note)));
+    await expect.poll(() => shownMoments(page)).toEqual(MOMENTS);
+    for (const [i, notes] of NOTES.entries()) {
+      await page.locator('raft-playground').evaluate((node: RaftPlayground, number) => node.goTo(number), i + 1);
+      await expect.poll(drawnNotes).toEqual(notes);
+    }
+  }
+
+  async function expectRowsWithoutS4OrLegend(page: Page): Promise<void> {
+    await expect.poll(() => drawnText(page)).toContain('Not shown: S4');
+    await expect.poll(() => page.locator('.rows-view [part~="node"]').count()).toBe(3);
+    await expect.poll(() => drawnText(page)).not.toContain('known committed');
+  }
+
+  test('baked rows have their notes, and hide a server and the legend', { tags: 'quick' }, async () => {
+    const { page, problems } = await visitBaked(`${release}/baked-notes/index.html`, join(dist, 'light'), OPTIONS);
+    await expectNotesAtTheirCaptions(page);
+    await expectRowsWithoutS4OrLegend(page);
+    expect(problems).toEqual([]);
+  });
+
+  test('a baked ring has its notes, and hides the timers and the clients', async () => {
+    const { page, problems } = await visitBaked(`${release}/baked-notes/ring.html`, join(dist, 'light'), OPTIONS);
+    await expectNotesAtTheirCaptions(page);
+    await expect.poll(() => factsAt(page, 3)).toEqual([1, 2, 3, 4].map((id) => `state S${id} x = 1`));
+    expect(problems).toEqual([]);
+  });
+
+  test('a figure as one HTML file reopens on the Embed page with both', async () => {
+    const { page, problems } = await site.visit('embed-builder.html', { reducedMotion: 'reduce' });
+    await page.locator('[type="file"]').setInputFiles(at(`www/fixtures/${release}/figure-notes.html`));
+    await expectNotesAtTheirCaptions(page);
+    await expectRowsWithoutS4OrLegend(page);
     expect(problems).toEqual([]);
   });
 });

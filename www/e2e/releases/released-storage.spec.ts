@@ -3,12 +3,12 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { fixture, RELEASES } from '../../testing/examples.js';
-import { openPanel, ready } from '../support/element.js';
+import { fixture, RELEASES, rows } from '../../testing/examples.js';
+import { openPanel, position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { saved } from '../support/saving.js';
 import { shownMoments, shownRun } from './released-shown.js';
-import { type MembershipFixture, storageOf, visitWithStorage } from './released-storage.js';
+import { type MembershipChange, type MembershipFixture, storageOf, visitWithStorage } from './released-storage.js';
 
 const site = useSite();
 
@@ -23,9 +23,9 @@ async function openRecentRuns(page: Page): Promise<void> {
 
 /** Each list has two rows. */
 async function chooseRow(page: Page, hasText: string): Promise<void> {
-  const rows = page.getByRole('dialog', { name: 'Recent' }).getByRole('listitem');
-  await expect.poll(() => rows.count()).toBe(2);
-  await rows.filter({ hasText }).getByRole('button').first().click();
+  const items = page.getByRole('dialog', { name: 'Recent' }).getByRole('listitem');
+  await expect.poll(() => items.count()).toBe(2);
+  await items.filter({ hasText }).getByRole('button').first().click();
 }
 
 describe.each(RELEASES.slice(10))('the browser storage of %s', (release) => {
@@ -132,25 +132,28 @@ const shownMembers = (page: Page) =>
     return { voters: configuration.voters, learners: configuration.learners };
   });
 
-// The recordings have only the first request to the leader. The rest of each change is in the stored `goals`.
+async function expectToComplete(page: Page, expected: MembershipChange): Promise<void> {
+  await expect.poll(() => shownRun(page)).toEqual(expected.run);
+  await expect.poll(() => shownMembers(page)).toEqual(expected.saved);
+  const element = await ready(page);
+  await element.evaluate((node) => node.setAttribute('speed', '1'));
+  await element.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect.poll(() => shownMembers(page)).toEqual(expected.completed);
+}
+
+// The recordings have only the first request to the leader. The rest of each change is in the stored `goals` of 0.1.15, and in
+// the recording's notes since 0.1.16.
 describe.each([
   ['e4ed7c4e', 'storage-adding-servers.json'],
   ['e4ed7c4e', 'storage-replacing-voters.json'],
+  ['1d923e43', 'storage-adding-servers.json'],
+  ['1d923e43', 'storage-replacing-voters.json'],
 ] as const)('a membership change that %s stored halfway, in %s', (release, file) => {
   const { expected }: MembershipFixture = JSON.parse(fixture(release, file));
 
-  async function expectToComplete(page: Page): Promise<void> {
-    await expect.poll(() => shownRun(page)).toEqual(expected.run);
-    await expect.poll(() => shownMembers(page)).toEqual(expected.saved);
-    const element = await ready(page);
-    await element.evaluate((node) => node.setAttribute('speed', '1'));
-    await element.getByRole('button', { name: 'Play', exact: true }).click();
-    await expect.poll(() => shownMembers(page)).toEqual(expected.completed);
-  }
-
   test('completes after a reload', { tags: 'quick' }, async () => {
     const { page, problems } = await visitWithStorage(site, release, expected.address, 'same tab', file);
-    await expectToComplete(page);
+    await expectToComplete(page, expected);
     expect(problems).toEqual([]);
   });
 
@@ -158,7 +161,23 @@ describe.each([
     const { page, problems } = await visitWithStorage(site, release, '#sandbox', 'new tab', file);
     await openRecentRuns(page);
     await page.getByRole('dialog', { name: 'Recent' }).getByRole('listitem').getByRole('button').first().click();
-    await expectToComplete(page);
+    await expectToComplete(page, expected);
+    expect(problems).toEqual([]);
+  });
+});
+
+describe.each(RELEASES.slice(16))('a link of %s with notes of membership', (release) => {
+  /** The simulated time by which each of these changes is long over. */
+  const SETTLED_MS = 2_000;
+  const links: (MembershipChange & { name: string; link: string })[] = rows(release, 'membership-links.jsonl');
+
+  test.for(links)('ends with the members that it asked for: $name', { tags: 'quick' }, async (change) => {
+    const { page, problems } = await site.visit(change.link, { reducedMotion: 'reduce' });
+    await expectToComplete(page, change);
+    // A stopped change has its last members from the start, and must not go on.
+    const element = await ready(page);
+    await expect.poll(async () => (await position(element)).timeMs).toBeGreaterThan(SETTLED_MS);
+    await expect(shownMembers(page)).resolves.toEqual(change.completed);
     expect(problems).toEqual([]);
   });
 });

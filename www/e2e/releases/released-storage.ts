@@ -34,16 +34,18 @@ interface Members {
   learners: number[];
 }
 
+/** A run that was saved in the middle of a membership change. */
+export interface MembershipChange {
+  run: ShownRun;
+  /** The leader's configuration when the run was saved. */
+  saved: Members;
+  /** The configuration that the user asked for. */
+  completed: Members;
+}
+
 /** The storage of a tab that was left, paused, in the middle of a membership change. */
 export interface MembershipFixture extends SavedContents {
-  expected: {
-    address: string;
-    run: ShownRun;
-    /** The leader's configuration when the tab was left. */
-    saved: Members;
-    /** The configuration that the user asked for. */
-    completed: Members;
-  };
+  expected: MembershipChange & { address: string };
 }
 
 interface StorageFixture extends SavedContents {

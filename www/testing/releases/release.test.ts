@@ -63,6 +63,22 @@ test.each(distinctRows(RELEASES.slice(1), 'nodes.jsonl'))(
   },
 );
 
+describe('the writes of a RaftNode of 1d923e43 with `checkMembers`', () => {
+  const checked = rows('1d923e43', 'nodes.jsonl').filter(({ options }) => options.checkMembers);
+
+  // Both started with the voters 1, 2 and 3 and the learner 4, which was then promoted.
+  test.each([
+    ['its first write', checked.find(({ options }) => options.writes[0].snapshot === null)],
+    ['a snapshot', checked.find(({ options }) => options.writes[0].snapshot !== null)],
+  ])('refuse a restart with other members than those in %s', async (_, { options }) => {
+    const refusal = (path: string) => ({ code: 'invalidArgument', details: { path } });
+    await expect(node.RaftNode.create({ ...options, voters: [1, 2, 3, 4], learners: [] })).rejects.toMatchObject(
+      refusal('options.voters'),
+    );
+    await expect(node.RaftNode.create({ ...options, learners: [] })).rejects.toMatchObject(refusal('options.learners'));
+  });
+});
+
 test.for(distinctReleases(RELEASES.slice(1), 'trace.json'))(
   'a trace of %s replays event for event',
   async (release) => {
@@ -215,6 +231,11 @@ test('the texts of e370c1df keep their `allow`, with and without words', () => {
 test('the texts of a66137fe keep the `allow` that buttons imply, and that of several lines', () => {
   const allowed = rows('a66137fe', 'texts.jsonl').map(({ text }) => optionsIn(text).allow);
   expect(allowed).toEqual([undefined, undefined, 'buttons', 'crash restart [write | read]', 'all']);
+});
+
+test('the several `hide` lines of a text of 1d923e43 add up', () => {
+  const hidden = rows('1d923e43', 'texts.jsonl').flatMap(({ text }) => optionsIn(text).hide ?? []);
+  expect(hidden).toEqual(['legend timers S4']);
 });
 
 describe('the console', () => {

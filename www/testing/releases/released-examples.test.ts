@@ -133,6 +133,7 @@ const programsOf = (release: Release) =>
       ['docs/engine.md', [3]],
       ['docs/engine.md', [4]],
       ...(RELEASES.slice(6).includes(release) ? ([['docs/engine.md', [5]]] as const) : []),
+      ...(RELEASES.slice(16).includes(release) ? ([['docs/engine.md', [6]]] as const) : []),
       ['docs/formats.md', [1]],
       ['docs/logs.md', [1]],
       ['docs/node.md', [1, 2, 3, 4, 5, 6, 7]],
