@@ -10,14 +10,6 @@ const TEXT_FORM_COMMANDS: [&str; 12] =
     ["servers", "scenario", "elect", "timeout", "write", "read", "partition", "isolate", "crash", "rule", "wait", ">"];
 const TEXT_FORM: &str = "this is a scenario in the text form; convert it with \
                          `npx raft-playground compile FILE > scenario.json`, and give that file to raft-sim run";
-/// The first bytes of a compressed file, with the name of its format.
-const COMPRESSED: [(&[u8], &str); 5] = [
-    (b"\x1f\x8b", "gzip"),
-    (b"PK\x03\x04", "zip"),
-    (b"\x28\xb5\x2f\xfd", "zstd"),
-    (b"\xfd7zXZ", "xz"),
-    (b"BZh91AY&SY", "bzip2"),
-];
 
 /// Whether a path is `-`, which means stdin or stdout.
 pub(super) fn is_stdio(path: &Path) -> bool {
@@ -68,7 +60,7 @@ pub(super) fn read_bytes(path: &Path, max_bytes: usize) -> io::Result<Vec<u8>> {
     if bytes.len() > max_bytes {
         return Err(too_large());
     }
-    if let Some((_, format)) = COMPRESSED.iter().find(|(start, _)| bytes.starts_with(start)) {
+    if let Some(format) = compression_of(&bytes) {
         let message = format!("the file is compressed ({format}); decompress it first");
         return Err(io::Error::new(ErrorKind::InvalidData, message));
     }
@@ -76,6 +68,19 @@ pub(super) fn read_bytes(path: &Path, max_bytes: usize) -> io::Result<Vec<u8>> {
         [0xFF, 0xFE, rest @ ..] => decode_utf16(rest, u16::from_le_bytes).map(String::into_bytes),
         [0xFE, 0xFF, rest @ ..] => decode_utf16(rest, u16::from_be_bytes).map(String::into_bytes),
         _ => Ok(bytes),
+    }
+}
+
+/// The format in which a file is compressed, by its first bytes.
+fn compression_of(bytes: &[u8]) -> Option<&'static str> {
+    match bytes {
+        [0x1f, 0x8b, ..] => Some("gzip"),
+        [b'P', b'K', 3, 4, ..] => Some("zip"),
+        [0x28, 0xb5, 0x2f, 0xfd, ..] => Some("zstd"),
+        [0xfd, b'7', b'z', b'X', b'Z', ..] => Some("xz"),
+        // The digit is the compression level.
+        [b'B', b'Z', b'h', b'1'..=b'9', block @ ..] if block.starts_with(b"1AY&SY") => Some("bzip2"),
+        _ => None,
     }
 }
 

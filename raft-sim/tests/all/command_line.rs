@@ -227,11 +227,13 @@ fn utf_16_is_read() {
 /// Goal: every command says that its input is compressed, and does not blame its contents.
 #[test]
 fn a_compressed_file_is_named_as_such() {
-    let files: [(&[u8], &str); 5] = [
+    let files: [(&[u8], &str); 7] = [
         (b"\x1f\x8b\x08\0\0\0\0\0\0\x03", "gzip"),
         (b"PK\x03\x04\x14\0", "zip"),
         (b"\x28\xb5\x2f\xfd\x04\x58", "zstd"),
         (b"\xfd7zXZ\0", "xz"),
+        (b"BZh11AY&SY\xc1", "bzip2"),
+        (b"BZh51AY&SY\xc1", "bzip2"),
         (b"BZh91AY&SY\xc1", "bzip2"),
     ];
     for (bytes, format) in files {

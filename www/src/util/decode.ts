@@ -3,16 +3,18 @@
 const NON_ASCII = /[^\0-\x7f]+/g;
 /** The first bytes of a compressed file, by its format. `raft-sim/src/cli/input.rs` has the same list. */
 const COMPRESSED = {
-  gzip: '\x1f\x8b',
-  zip: 'PK\x03\x04',
-  zstd: '\x28\xb5\x2f\xfd',
-  xz: '\xfd7zXZ',
-  bzip2: 'BZh91AY&SY',
+  gzip: ['\x1f\x8b'],
+  zip: ['PK\x03\x04'],
+  zstd: ['\x28\xb5\x2f\xfd'],
+  xz: ['\xfd7zXZ'],
+  bzip2: [...'123456789'].map((level) => `BZh${level}1AY&SY`),
 };
 
 /** The format in which a file is compressed, if it is. */
-export const compressionOf = (bytes: Uint8Array): string | undefined =>
-  Object.entries(COMPRESSED).find(([, start]) => [...start].every((byte, at) => bytes[at] === byte.charCodeAt(0)))?.[0];
+export function compressionOf(bytes: Uint8Array): string | undefined {
+  const isStart = (start: string): boolean => [...start].every((byte, at) => bytes[at] === byte.charCodeAt(0));
+  return Object.entries(COMPRESSED).find(([, starts]) => starts.some(isStart))?.[0];
+}
 
 /** The text of a file or a download. */
 export const readText = async (file: Blob | Response): Promise<string> =>

@@ -18,7 +18,7 @@ test.for([
   ['zip', Buffer.from('504b03041400', 'hex')],
   ['zstd', Buffer.from('28b52ffd0458', 'hex')],
   ['xz', Buffer.from('fd377a585a00', 'hex')],
-  ['bzip2', Buffer.from('BZh91AY&SY')],
+  ...[...'123456789'].map((level) => ['bzip2', Buffer.from(`BZh${level}1AY&SY`)] as const),
 ] as const)('a file in %s is refused as compressed', async ([format, bytes]) => {
   await expect(open('history', bytes)).rejects.toThrow(`history is compressed (${format})`);
   await expect(open('history', bytes, zh)).rejects.toThrow(`是压缩文件（${format}）`);
