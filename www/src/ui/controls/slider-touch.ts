@@ -36,5 +36,7 @@ export function ignoreScrollingTouch(down: PointerEvent): void {
   slider.addEventListener('touchmove', onMove, options);
   // A touch that scrolls ends without `pointerup`.
   slider.addEventListener('pointerup', accept, options);
-  for (const type of ['touchend', 'touchcancel']) slider.addEventListener(type, () => touch.abort(), options);
+  // After the listeners of `touchend`, Firefox moves the slider to the finger and fires `input`, in the same task.
+  const endLater = (): void => void setTimeout(() => touch.abort());
+  for (const type of ['touchend', 'touchcancel']) slider.addEventListener(type, endLater, options);
 }
