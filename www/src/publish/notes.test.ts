@@ -113,7 +113,7 @@ test.for<[word: string, story: string, text: RegExp]>([
   ['timers', WRITE, /timer/],
   ['terms', WRITE, /^term/],
   ['commit', WRITE, /committed/],
-  ['no-ops', WRITE, /no-op/],
+  ['no-ops', `hide legend / ${WRITE}`, /no-op/],
   ['clients', WRITE, /client A/],
   ['voters', 'elect S1 / demote S3', /voters|quorum/],
   ['state', `${WRITE} / isolate S3 / write x = 2`, /applied/],
@@ -158,10 +158,28 @@ test('notes on entries that overlap name their entries', async () => {
 
 test('a hidden no-op has its sign also where it has overwritten a command', async () => {
   const story = `${WRITE} / isolate S1 / write x = 2 / elect S2 / heal / wait 300ms`;
-  const { marks, texts } = await rowsOf(`hide no-ops / ${story}`);
+  const { marks, texts } = await rowsOf(`hide no-ops legend / ${story}`);
   expect(texts).toContain('x = 2');
   const signs = marks.filter((mark) => mark.kind === 'path' && mark.d.endsWith('l7-7'));
   expect(signs).toHaveLength(2 * 3);
+});
+
+test('the legend explains the signs of hidden texts, unless it is hidden', async () => {
+  const keysOf = async (hidden: string) =>
+    (await rowsOf(`hide ${hidden} / elect S1 / elect S2 / remove S3`)).texts.filter((text) =>
+      ['no-op', 'config'].includes(text),
+    );
+  await expect(keysOf('no-ops voters')).resolves.toEqual(['no-op', 'config']);
+  await expect(keysOf('no-ops')).resolves.toEqual(['no-op']);
+  await expect(keysOf('no-ops voters legend')).resolves.toEqual([]);
+});
+
+test('the legend has room for both signs on a phone', async () => {
+  const [scene] = await scenesOf('show rows / servers 3 / hide no-ops voters / elect S1 / remove S3 / > Look.');
+  const { marks } = drawRows(scene as Scene, { width: 338, height: 300, palette: LIGHT });
+  expect(textsIn(marks).map(({ text }) => text)).toEqual(
+    expect.arrayContaining(['no-op', 'config', 'known committed']),
+  );
 });
 
 test('a hide line in a file gets a warning, unless the element has the attribute', async () => {
