@@ -68,6 +68,20 @@ test('a move ends the script and the loop, plays until the cluster settles, and 
   await expect.poll(async () => [await events(), problems]).toEqual([['ready', 'crash'], []]);
 });
 
+test('a move that cuts a press short says so, and the next move does not', async () => {
+  const source = 'servers 3\nallow all\nbutton Add S4: add S4\nelect S1';
+  const { figure, button, caption } = await open(`source="${source}" rest`, withMotion);
+  await button('read').click();
+  await expect.poll(caption).toMatch(/^Read/);
+  // In one task, so that the press cannot finish in between.
+  await figure.evaluate(({ shadowRoot }) => {
+    for (const move of ['button', 'write']) shadowRoot?.querySelector<HTMLElement>(`[data-move="${move}"]`)?.click();
+  });
+  await expect.poll(caption).toMatch(/^Write.*The earlier press of “Add S4” was cut short\./);
+  await button('read').click();
+  await expect.poll(caption).toMatch(/^Read(?!.*cut short)/);
+});
+
 test.for(['live', 'recorded'])('Reset, goTo, playTo and a link discard the moves of a %s figure', async (kind) => {
   const { page, figure, button, caption, problems } = await open(`${kind === 'live' ? LIVE : await recorded()} allow`);
   const ways: [() => Promise<unknown>, string][] = [

@@ -15,6 +15,7 @@ import { moveOn } from './offer.js';
 import { makeMove } from './play.js';
 import { compileButtons } from './press.js';
 import { takeOver } from './take-over.js';
+import { interruptedAt } from './user-move.js';
 
 async function figure(text: string, buttons: string[]) {
   const script = [...text.split(' / '), ...buttons.map((lines) => `button "B": ${lines}`)].join('\n');
@@ -404,4 +405,17 @@ test('a button’s label cannot pass for a press of Add server', async () => {
   cluster.runScript();
   compileButtons(script)[0]?.(cluster);
   expect(cluster.actions(0).map((one) => one.do)).toEqual([{ type: 'note', text: '“raft-move:add 2”' }]);
+});
+
+test('a press is cut short only after its first action, and before its last', async () => {
+  const { cluster, press } = await figure(THREE, ['add S4; wait 1s', 'write x = 1']);
+  const moves = press(0);
+  const [learner = 0, voter = 0, wait = 0] = moves.map(({ step }) => step);
+  const labels = [learner, learner + 1, voter, voter + 1, wait].map((step) => interruptedAt(moves, step));
+  expect(labels).toEqual([undefined, 'B', 'B', undefined, undefined]);
+
+  cluster.seek(voter);
+  const next = press(1).map((move) => ({ ...move, interrupts: 'Add S4' }));
+  expect(captionOf(cluster, next)).toContain('The earlier press of “Add S4” was cut short.');
+  expect(captionOf(cluster, next, zh)).toContain('之前的“Add S4”还没执行完就被打断了。');
 });

@@ -20,6 +20,15 @@ export interface UserMove {
   button?: { label: string; earlier: readonly UserMove[] };
   /** What a button waits for. Such a move has no actions. */
   wait?: 'time' | 'leader';
+  /** The label of an earlier button, whose remaining actions this move or its press has replaced. */
+  interrupts?: string;
+}
+
+/** The label of the button that a new move at `step` would cut short: its press has begun, and has actions left. */
+export function interruptedAt(moves: readonly UserMove[], step: number): string | undefined {
+  const hasBegun = (move: UserMove): boolean => move.step < step;
+  return moves.find((move) => !hasBegun(move) && move.actions.length > 0 && move.button?.earlier.some(hasBegun))?.button
+    ?.label;
 }
 
 const NO_EFFECT: readonly UserMove['refused'][] = [

@@ -16,6 +16,7 @@ import type { Controls, Names, News, Request, Situation } from './situation.js';
 import { describeOutlook, describeUnconfirmedWrites, hasTakenEffect, isOverwritten } from './writes.js';
 
 const en = {
+  cutShort: (label: string) => `The earlier press of “${label}” was cut short.`,
   waitedInVain: 'The wait for a leader timed out.',
   noElection: 'No election has started.',
   onlyPreVotes: (servers: string, count: number) =>
@@ -28,6 +29,7 @@ const en = {
 };
 
 const zh: typeof en = {
+  cutShort: (label) => `之前的“${label}”还没执行完就被打断了。`,
   waitedInVain: '等待 Leader 超时。',
   noElection: '没有节点发起选举。',
   onlyPreVotes: (servers) => z`${servers} 发出了 PreVote，但没有发起选举。`,
@@ -41,7 +43,16 @@ const stringsOf = (now: Situation): typeof en => ({ en, zh })[now.language];
 
 /** Like `narrate`, for a figure with buttons. */
 export const narratePress = (run: Run, move: UserMove, t: Names, controls?: Controls): Narration | null =>
-  narrate(run, move, t, { ...controls, withWholePress });
+  narrate(run, move, t, { ...controls, withPresses });
+
+function withPresses(now: Situation, current: News): News {
+  const { button, interrupts } = now.move;
+  const news = button ? withWholePress(now, current) : current;
+  return {
+    ...news,
+    sentences: [...say('answer', interrupts && stringsOf(now).cutShort(interrupts)), ...news.sentences],
+  };
+}
 
 function withWholePress(now: Situation, current: News): News {
   const { moves, actions, network, words } = now;

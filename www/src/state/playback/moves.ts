@@ -7,6 +7,7 @@ import type { Story } from '../../model/figure/story.js';
 import type { Words } from '../../model/index.js';
 import type { MoveRequest } from '../../moves/offer.js';
 import { findScriptKey, makeMove } from '../../moves/play.js';
+import { interruptedAt } from '../../moves/user-move.js';
 import { describeCluster, type Narration, type narrate, type UserMove } from '../../narration/moves/narrate.js';
 import type { Controls } from '../../narration/moves/situation.js';
 import type { Store } from '../store.js';
@@ -91,12 +92,14 @@ export class MovePlayback extends Playback {
     const paced = pacedRun(cluster);
     const first = positionOf(paced);
     const earlier = this.story ? this.#moves.filter(({ step }) => step < first.step) : [];
+    const interrupts = this.story && interruptedAt(this.#moves, first.step);
     const moves =
       request.kind === 'button'
         ? (this.#offer.presses[request.index]?.(cluster) ?? [])
         : [makeMove(cluster, request, findScriptKey(this.original.run.experiment))];
     const [move, lastMove] = [moves[0], moves.at(-1)];
     if (!move || !lastMove) return;
+    if (interrupts) for (const one of moves) one.interrupts = interrupts;
     const last = positionOf(paced);
     const { branch, headStep } = cluster.frame().header;
     // Cancel out the author's `speed`, which is meant for the script. A move takes the same time in every figure.
