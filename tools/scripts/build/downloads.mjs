@@ -47,6 +47,7 @@ const COMMON = anyModule(
   'model/tabs',
   'model/figure/caption',
   'model/cluster/configurations',
+  'model/cluster/empty-chunks',
   'model/logs/entry-history',
   'model/cluster/membership',
   'model/reach/link-history',

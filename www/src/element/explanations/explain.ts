@@ -4,6 +4,7 @@ import { ROLE, STATUS, TIMER } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { mayCampaign } from '../../model/cluster/campaigns.js';
+import { emptyChunksIn } from '../../model/cluster/empty-chunks.js';
 import { newestServer } from '../../model/cluster/newest.js';
 import { type FrameMessage, type FrameServer, KIND_NAMES, type LogEntryView } from '../../model/index.js';
 import { type GivenLogs, isGivenEntry } from '../../model/logs/given-logs.js';
@@ -47,7 +48,9 @@ export function explainMessage(run: Run, id: number, t: CoreStrings): Explanatio
   return explanation(
     words,
     name === 'AppendEntries' && message.entries === 0 ? words.heartbeat : name,
-    purposeOf(message, t),
+    emptyChunksIn(run).has(id)
+      ? words.asksProgress(t.serverName(message.from), t.serverName(message.to))
+      : purposeOf(message, t),
     frame.cut(message.from, message.to) ? words.cut : message.arrivesMs < 0 && words.held,
   );
 }

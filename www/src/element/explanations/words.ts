@@ -19,6 +19,8 @@ const en = {
   rejects: (from: string, to: string, term: number) => `${from} is in term ${term}, and rejects ${to}’s request.`,
   sendsSnapshot: (from: string, to: string, index: number) =>
     `${from} is sending ${to} a snapshot, which replaces the log up to entry ${index}.`,
+  asksProgress: (from: string, to: string) =>
+    `${from} asks ${to} how much of the snapshot it has. This message has no data.`,
   asksChunk: (from: string, to: string) => `${from} asks ${to} for the next part of the snapshot.`,
   transfers: (from: string, to: string) => `${from} tells ${to} to start an election now, to take over as leader.`,
   asksReadIndex: (from: string, to: string) =>
@@ -79,6 +81,7 @@ const zh: Words = {
   mismatch: (from, to) => `${from} 的日志落后或不一致，因此拒绝了 ${to} 的请求。`,
   rejects: (from, to, term) => `${from} 已处于任期 ${term}，拒绝了 ${to} 的请求。`,
   sendsSnapshot: (from, to, index) => `${from} 正在向 ${to} 发送快照，用来代替条目 ${index} 及之前的日志。`,
+  asksProgress: (from, to) => `${from} 询问 ${to} 已收到多少快照数据。这条消息本身不带数据。`,
   asksChunk: (from, to) => `${from} 请求 ${to} 发送快照的下一个分块。`,
   transfers: (from, to) => `${from} 让 ${to} 立即发起选举，接任 Leader。`,
   asksReadIndex: (from, to) => `${from} 询问 ${to}：日志要应用到哪一条，才能响应读请求。`,

@@ -1,4 +1,5 @@
 import { can, type Run } from '../../engine/run.js';
+import { emptyChunksIn } from '../cluster/empty-chunks.js';
 import type { EventView, FrameServer, LogEntryView } from '../index.js';
 import { type GivenState, MAX_ITEMS, MAX_STEPS, tooLarge } from './format.js';
 import { recordedError } from './reasons.js';
@@ -97,6 +98,7 @@ class StateReader {
     const ids = frame.servers.map(({ id }) => id);
     const isLogChanged = logVersion !== this.#logVersion;
     this.#logVersion = logVersion;
+    const emptyChunks = emptyChunksIn(run);
     return {
       servers: frame.servers.map(({ id, timerKind, timerRemainingMs, timerTotalMs, votesGranted, ...server }) => ({
         ...run.inspect(id),
@@ -124,9 +126,9 @@ class StateReader {
           {
             ...message,
             ...message.data,
-            // The drawing of a vote shows the fields of its request.
+            // The drawing of a vote shows the fields of its request, and an empty chunk is known only by its fields.
             ...(!this.#hasDetails && {
-              rpc: message.rpc.type === 'RequestVote' ? message.rpc : undefined,
+              rpc: message.rpc.type === 'RequestVote' || emptyChunks.has(message.id) ? message.rpc : undefined,
               sentEvent: undefined,
             }),
           },

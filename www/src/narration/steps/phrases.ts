@@ -27,7 +27,7 @@ export function messageNoun({ kind, entries }: MessageData): Phrase {
   if (kind === 'AppendEntries' && entries === 0) return say('heartbeat', '心跳');
   if (kind === 'RequestVote') return say('vote request', '投票请求');
   if (kind === 'PreVote') return say('pre-vote request', '预投票请求');
-  return kind === 'InstallSnapshot' ? say('snapshot chunk', '快照分块') : say(kind, ` ${kind}`);
+  return say(kind, ` ${kind}`);
 }
 
 export function voterCounts(counts: readonly VoterCount[]): Phrase {

@@ -3,6 +3,7 @@
 import { can, type Run } from '../../engine/run.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import { isMember } from '../../model/cluster/configurations.js';
+import { isEmptyChunk } from '../../model/cluster/empty-chunks.js';
 import { commitVoters, hasMajorityRule, readVoters } from '../../model/cluster/majority.js';
 import { readMembership } from '../../model/cluster/membership.js';
 import { isOldLeader } from '../../model/cluster/newest.js';
@@ -30,8 +31,8 @@ export function removalNotes(run: Run, id: number, t: Pick<PanelStrings, 'toolba
   return isUnaware ? [t.toolbar.missedRemoval(t.serverName(id), status.removedAt)] : [];
 }
 
-export const messageNotes = ({ rpc }: MessageView, t: PanelStrings): string[] =>
-  rpc.type === 'InstallSnapshot' && rpc.data.length === 0 && !rpc.done ? [t.inspect.emptyChunk] : [];
+export const messageNotes = (message: MessageView, t: PanelStrings): string[] =>
+  isEmptyChunk(message) ? [t.inspect.emptyChunk] : [];
 
 /** Why a message is not in flight. */
 export function messageFate(run: Run, message: number, t: PanelStrings): string {

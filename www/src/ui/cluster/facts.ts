@@ -1,6 +1,7 @@
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run, RunState } from '../../engine/run.js';
 import { latestRequests, recentOperations } from '../../model/clients/requests.js';
+import { emptyChunksIn } from '../../model/cluster/empty-chunks.js';
 import { type ClusterMembership, drawnServers } from '../../model/cluster/membership.js';
 import { displayOf } from '../../model/figure/display.js';
 import type { Frame, ViolationView } from '../../model/index.js';
@@ -35,6 +36,8 @@ export interface StageData {
   clients: readonly ClientFact[];
   /** By server id: the fraction of its snapshot that it has written. */
   written: ReadonlyMap<number, number>;
+  /** The ids of the InstallSnapshot messages in flight that have no data. */
+  emptyChunks: ReadonlySet<number>;
 }
 
 /** `named` are clients that a highlight names. They are shown even if others have made later requests. */
@@ -75,7 +78,12 @@ export function readData(
       return [id, { values, size: state.size }];
     }),
   );
-  return { states, clients: latestRequests(run, operations, violations, named), written: snapshotsWritten(run) };
+  return {
+    states,
+    clients: latestRequests(run, operations, violations, named),
+    written: snapshotsWritten(run),
+    emptyChunks: emptyChunksIn(run),
+  };
 }
 
 /** The progress of each server that is writing a snapshot, from 0 to 1. The duration is the cluster option `snapshotMs`. */

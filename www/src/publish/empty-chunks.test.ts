@@ -1,0 +1,57 @@
+// No view says that an InstallSnapshot without data carries the snapshot. ` / ` separates lines.
+
+import { expect, test } from 'vitest';
+import { openCluster } from '../../testing/open-cluster.js';
+import { explainMessage } from '../element/explanations/explain.js';
+import { emptyChunksIn } from '../model/cluster/empty-chunks.js';
+import { drawRows } from '../panels/rows/rows.js';
+import { record } from './markdown/recorder.js';
+import { stillAt } from './picture/picture.js';
+import { LIGHT } from './poster/colours.js';
+import { ringScene } from './poster/ring/ring.js';
+import type { Scene } from './poster/view.js';
+
+const SCRIPT = [
+  'servers 3 / elect S1 / isolate S1 / elect S2 / write x = 1 / snapshot S2 / heal nowait',
+  'wait for InstallSnapshot / > S2 asks. / wait for InstallSnapshot / > S2 sends.',
+]
+  .join(' / ')
+  .replaceAll(' / ', '\n');
+
+/** What the rows, the ring and the explanation say at a caption of the recorded figure. */
+async function viewsAt(caption: number, language: 'en' | 'zh') {
+  const scene = stillAt(await record(SCRIPT), caption, language).still.scenes[0] as Scene;
+  const { marks } = drawRows(scene, { width: 650, palette: LIGHT, isPicture: true });
+  const { id = 0 } = scene.run.messages().find(({ kind }) => kind === 'InstallSnapshot') ?? {};
+  return {
+    rows: marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join('|'),
+    ring: JSON.stringify(ringScene(scene, 650).stage.labels),
+    explanation: explainMessage(scene.run, id, scene.t)?.text,
+  };
+}
+
+test.for([
+  ['en', 'InstallSnapshot (no data)', 'snapshot 1–3 to S1', 'S2 asks S1 how much', 'S2 is sending S1 a snapshot'],
+  ['zh', 'InstallSnapshot（无数据）', '1–3 发往 S1', 'S2 询问 S1', 'S2 正在向 S1 发送快照'],
+] as const)('the views tell an empty chunk from one with data (%s)', async ([language, name, cargo, asks, sends]) => {
+  const [empty, full] = [await viewsAt(1, language), await viewsAt(2, language)];
+  expect(empty.rows).not.toContain(cargo);
+  expect(full.rows).toContain(cargo);
+  for (const view of ['rows', 'ring'] as const) {
+    expect(empty[view]).toContain(name);
+    expect(full[view]).not.toContain(name);
+  }
+  expect(empty.explanation).toContain(asks);
+  expect(full.explanation).toContain(sends);
+});
+
+test('a live run knows its empty chunks too', async () => {
+  using cluster = await openCluster({ script: SCRIPT });
+  const seen = new Set<string>();
+  while (cluster.linesCarriedOut() < (cluster.experiment.script?.length ?? 0)) {
+    cluster.step();
+    for (const { id, rpc } of cluster.messages())
+      if (rpc.type === 'InstallSnapshot') seen.add(`${rpc.data.length > 0} ${emptyChunksIn(cluster).has(id)}`);
+  }
+  expect([...seen]).toEqual(['true false', 'false true']);
+});
