@@ -11,7 +11,7 @@ export class UsageError extends CommandError {
 }
 
 /**
- * Reads a file in any encoding that the page reads.
+ * Reads a file in any encoding that the page reads. It refuses a compressed one.
  *
  * @param {string} file `-` is the standard input.
  * @returns {Promise<string>}
@@ -24,8 +24,8 @@ export const readBytes = async (file) => (file === '-' ? buffer(process.stdin) :
 /** @type {(bytes: Uint8Array) => Promise<string>} */
 export async function decode(bytes) {
   /** @type {typeof import('../www/src/publish/markdown/recorder.js')} */
-  const { decodeText } = await import(new URL('../dist/recorder.js', import.meta.url).href);
-  return decodeText(bytes);
+  const { decodeFile } = await import(new URL('../dist/recorder.js', import.meta.url).href);
+  return decodeFile(bytes);
 }
 
 /** @type {(option: string, text: string, min: number, max: number) => number} */

@@ -3,6 +3,7 @@
 import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
+import { gzipSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
 import { raftSim } from '../../tools/scripts/build/paths.mjs';
 import { RecordedRun } from '../src/model/recorded/recorded-run.js';
@@ -131,6 +132,8 @@ test.for([
   [['compile', 'wrong.raft'], 1, 'wrong.raft:2: there is no command "elcet"; did you mean'],
   [['compile', 'missing.raft'], 1, 'missing.raft: ENOENT'],
   [['record', 'fenced.md'], 1, 'fenced.md: this is Markdown'],
+  [['compile', 'story.gz'], 1, 'story.gz: the file is compressed \\(gzip\\)'],
+  [['picture', 'story.gz'], 1, 'story.gz: the file is compressed \\(gzip\\)'],
   [['compile', '-'], 1, 'stdin: there is no scenario in it'],
   [['record', 'write.raft', '--out', './write.raft'], 1, 'write.raft is the scenario'],
   [['record'], 2, 'record needs a file'],
@@ -138,6 +141,7 @@ test.for([
   [['compile', 'write.raft', '--debug'], 2, 'compile has no option --debug'],
 ] as const)('raft-playground %j is refused', async ([args, code, message]) => {
   await writeFile(project.at('wrong.raft'), 'servers 3\nelcet S1');
+  await writeFile(project.at('story.gz'), gzipSync(TEXT));
   await writeFile(project.at('fenced.md'), 'A post.\n\n```raft\nelect S1\n```');
   await expect(command(...args)).rejects.toThrow(new RegExp(`exit code ${code}\nraft-playground: ${message}`));
   await expect(readFile(project.at('write.raft'), 'utf8')).resolves.toBe(TEXT);

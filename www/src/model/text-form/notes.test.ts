@@ -2,12 +2,15 @@
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
+import { failureOf } from '../../engine/error.js';
+import { zh } from '../../i18n/zh/index.js';
 import { displayIn, displayOf, withDisplayLink } from '../figure/display.js';
 import { parseHide } from '../figure/hide.js';
 import { captionHighlights, parseHighlight } from '../figure/highlight.js';
 import { spokenNotes } from '../figure/notes.js';
 import { suggest } from './completion.js';
 import { optionsIn } from './options.js';
+import { parse } from './parser/parse.js';
 import { tokensOf } from './parser/tokens.js';
 
 const open = (text: string) => openCluster({ script: text.replaceAll(' / ', '\n') });
@@ -50,6 +53,64 @@ test.for<[string, number, string]>([
 ])('%s is refused at line %i', async ([text, line, reason]) => {
   await expect(open(text)).rejects.toMatchObject({ code: 'invalidScenario', reason, details: { line } });
 });
+
+const HEARTBEAT = 'servers 3 / elect S1 / write x = 1 / wait for heartbeat';
+const refusalOf = (text: string) => open(text).then(() => expect.unreachable(), failureOf);
+
+test.for<[story: string, note: string, reason: string, cause: string, meant: string]>([
+  [HEARTBEAT, 'note S2,S3 have a copy', 'badNote', 'has one target', 'note S2 have a copy'],
+  [HEARTBEAT, 'note S2#2、S3#2 副本', 'badHighlight', 'has one target', 'note S2#2 副本'],
+  [HEARTBEAT, 'note S2#1 #2 copies', 'badNote', 'has one target', 'note S2#1 copies'],
+  [HEARTBEAT, 'note S2 #2 a copy', 'badNote', 'no space', 'note S2#2 a copy'],
+  [HEARTBEAT, 'Note over S2: has a copy', 'badHighlight', 'without "over"', 'note S2 has a copy'],
+  [HEARTBEAT, 'Note over S2,S3: copies', 'badHighlight', 'without "over"', 'note S2 copies'],
+  [HEARTBEAT, 'Note right of leader: leads', 'badHighlight', 'without "right of"', 'note leader leads'],
+  ['servers "New York" Oslo', 'note on "New York" first', 'badHighlight', 'without "on"', 'note "New York" first'],
+  [HEARTBEAT, 'note heartbeat Still here', 'badHighlight', 'by its RPC', 'note AppendEntries Still here'],
+  [HEARTBEAT, 'note heartbeat:S1>S3 Hello', 'badHighlight', 'by its RPC', 'note AppendEntries:S1>S3 Hello'],
+  ['elect S1 nowait / wait for vote', 'note vote Yes', 'badNote', 'by its RPC', 'note RequestVoteReply Yes'],
+])('%s / %s is refused with its cause, and with a line that works', async ([story, note, reason, cause, meant]) => {
+  const failure = await refusalOf(`${story} / ${note} / > One.`);
+  expect(failure).toMatchObject({ reason, message: expect.stringContaining(cause) });
+  expect(failure.message.slice(-meant.length)).toBe(meant);
+  expect(zh.error(failure)).toMatch(new RegExp(`(请写成|例如)：${meant}`));
+  await expect(notesOf(`${story} / ${meant} / > One.`)).resolves.toEqual([[expect.any(String)]]);
+});
+
+test.for([
+  ['note S2', /needs a space and a text/],
+  ['note S2：有副本', /needs a space and a text/],
+  ['note S1-S2 is cut', /cannot point at "S1-S2".*begins with >$/],
+  ['note quorum here', /cannot point at "quorum".*begins with >$/],
+  ['note on failure we retry', /cannot point at "on"/],
+  ['note AppendEntrys Hello', /did you mean "AppendEntries"/],
+] as const)('the error of %s suggests only what a note takes', async ([note, message]) => {
+  const failure = await refusalOf(`${HEARTBEAT} / ${note} / > One.`);
+  expect(failure.message).toMatch(message);
+});
+
+const warningsOf = (text: string) => parse(text.replaceAll(' / ', '\n')).warnings ?? [];
+
+test.for<[servers: string, target: string, text: string]>([
+  ['servers 3', 'S2', 'S3 have a copy'],
+  ['servers 3', 'S2#2', 'S3#2 copies'],
+  ['servers 3', 'S2', 'and S3 have a copy'],
+  ['servers 3', 'S2', 'S3都有副本'],
+  ['servers Oslo "New York"', 'Oslo', '"New York" have a copy'],
+])('%s / note %s %s keeps its text, and warns unless it has a colon', async ([servers, target, text]) => {
+  const [doubtful = '', explicit = ''] = ['', ':'].map(
+    (colon) => `${servers} / write x = 1 / note ${target}${colon} ${text} / > One.`,
+  );
+  expect(warningsOf(doubtful)).toEqual([expect.stringMatching(/^line 3: a note has one target/)]);
+  expect(warningsOf(explicit)).toEqual([]);
+  for (const one of [doubtful, explicit])
+    await expect(notesOf(one)).resolves.toEqual([[expect.stringContaining(text)]]);
+});
+
+test.for(['note S2 votes for S3', 'note S1 leader', 'note S1 AppendEntries sent', "note S2 S1's follower"])(
+  '%s gets no warning',
+  (note) => expect(warningsOf(`${note} / > One.`)).toEqual([]),
+);
 
 test('hide suggests a word, and can name a server that a later line adds', async () => {
   await expect(open('hide timer')).rejects.toMatchObject({ details: { word: 'timer', suggestion: 'timers' } });

@@ -3,6 +3,7 @@
 import { gunzipSync } from 'node:zlib';
 import { sourceOf } from '../../element/attributes.js';
 import { GZIP_MAGIC } from '../../engine/formats/link.js';
+import { decodeFile } from '../../model/read-file.js';
 import { DATA_URL, sourceKey } from '../../model/recorded/figure-file.js';
 import type { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { hasOnlyOptions } from '../../model/text-form/options.js';
@@ -28,7 +29,7 @@ export async function record(attributes: Attributes, addresses: Addresses, maxSt
   const file = isFile ? addresses.read(src) : undefined;
   if (isFile && !file) throw new NeedsEngine(`${src} is not a file of this site`);
   if (isFile && source !== undefined) throw new NeedsEngine('it has both a text and src');
-  const options = { allEvents: false, maxSteps, srcText: file && decodeText(file) };
+  const options = { allEvents: false, maxSteps, srcText: file && decodeFile(file) };
   const key = JSON.stringify([attributes, options]);
   const recording = recordings.get(key) ?? recordElement(attributes, options);
   recordings.set(key, recording);

@@ -35,7 +35,10 @@ export async function runWarnings(
   const isCompared = figure.compare && statements.length > 0;
   const hidden = targetsOf(parseHide(figure.hide, script?.settings.names), 'hidden');
   const hidesRows = showsRows(figure.show) && hidden.some(({ what }) => typeof what === 'number');
-  if (!needsMajority && !isCompared && !hidesRows && !statements.some(({ type }) => type === 'timeout')) return [];
+  const hasDoubtfulLine = statements.some(
+    (one) => one.type === 'timeout' || ('messages' in one && one.messages.kind === 'InstallSnapshot'),
+  );
+  if (!needsMajority && !isCompared && !hidesRows && !hasDoubtfulLine) return [];
 
   const about = (option: string, warning: string) => {
     const [first] = optionLines(attributes.source ?? '', option);
@@ -62,6 +65,7 @@ export async function runWarnings(
         ),
       );
     if (statements.length === 0) return warnings;
+    warnings.push(...missedSnapshots(run));
     for (const one of runs) one.runScript();
     const namesStickiness = statements.some((one) => one.type === 'rule' && one.rule === 'voteStickiness');
     if (withoutRule && !namesStickiness && hidesPreVote(run, withoutRule))
@@ -101,6 +105,16 @@ function hidesPreVote(run: Cluster, withoutRule: Cluster): boolean {
   return withoutRule
     .lastEvents({ kinds: ['voteDenied'], limit: ALL_EVENTS })
     .some((event) => event.kind === 'voteDenied' && event.data.reason.type === 'leaderAlive');
+}
+
+/** A warning if a line finds an InstallSnapshot without data, and no later line goes on to one with data. */
+function missedSnapshots(run: Cluster): string[] {
+  const lines = linesOf(run).filter(({ hasSnapshotData }) => hasSnapshotData !== undefined);
+  const missed = lines[lines.findLastIndex(({ hasSnapshotData }) => hasSnapshotData) + 1];
+  if (!missed) return [];
+  return [
+    `line ${missed.line}: this InstallSnapshot has no data, and only asks how much the follower has; the data follows its reply, so add "wait for InstallSnapshot to arrive" before this line`,
+  ];
 }
 
 /** A warning for each server of a `timeout` line that started no election. The run is at its end. */

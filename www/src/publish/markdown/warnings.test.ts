@@ -7,8 +7,13 @@ import { figureWarnings } from './warnings.js';
 const warningsOf = (text: string) => figureWarnings({ source: text.replaceAll(' / ', '\n') });
 
 const CUTS = 'elect S3 / cut S4 S1 / cut S4 S3 / cut S4 S5 / cut S5 S1 / cut S5 S2 / wait 3s / > S3 still leads.';
+const BEHIND = 'servers 3 / elect S1 / isolate S1 / elect S2 / write x = 1 / snapshot S2 / heal nowait';
+const AFTER_EMPTY_CHUNK = 'wait for InstallSnapshot to arrive / ';
 
 test.each([
+  [`${BEHIND} / @wait for InstallSnapshot`, /^line 8: .*has no data/, '', AFTER_EMPTY_CHUNK],
+  [`${BEHIND} / @wait for InstallSnapshot to arrive`, /^line 8: .*has no data/, '', AFTER_EMPTY_CHUNK],
+  [`version 5 / ${BEHIND} / @drop InstallSnapshot`, /^line 9: .*has no data/, '', AFTER_EMPTY_CHUNK],
   ['scenario figure-8 / allow crash write@', /^line 2: .*add "partition" to allow/, '', ' partition'],
   ['servers 3 / allow read / partition S1 | S2 / > Cut.@', /^line 2: .*"partition"/, '', ' / button "Heal": heal'],
   [

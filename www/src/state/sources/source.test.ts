@@ -1,4 +1,7 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { gzipSync } from 'node:zlib';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { failureOf } from '../../engine/error.js';
+import { zh } from '../../i18n/zh/index.js';
 import { openSource } from './source.js';
 
 test.each(['text', 'script'])('in a scenario that is given as %s, a null field gets its default', async (origin) => {
@@ -8,4 +11,13 @@ test.each(['text', 'script'])('in a scenario that is given as %s, a null field g
     onTestFinished(() => run.dispose());
     expect(run.experiment).toMatchObject({ ...scenario, [field]: value });
   }
+});
+
+test('a compressed file in src is refused as such', async () => {
+  vi.stubGlobal('document', { baseURI: 'https://example.org/' });
+  vi.stubGlobal('fetch', async () => new Response(gzipSync('elect S1')));
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const failure = await openSource({ src: 'story.raft.gz' }).then(() => expect.unreachable(), failureOf);
+  expect(failure).toMatchObject({ code: 'invalidScenario', message: expect.stringContaining('is compressed (gzip)') });
+  expect(zh.error(failure)).toContain('压缩文件（gzip）');
 });

@@ -11,25 +11,31 @@ type Filter = (message: MessageView) => boolean;
 /** A message, and how an action selects it. */
 type Found = MessageView & { selector: Extract<Action, { type: 'drop' }>['message'] };
 
-/** Stops when the next matching messages are halfway, or have arrived. */
-export async function waitForMessages(draft: ScriptDraft, messages: Messages, untilArrival: boolean): Promise<void> {
+/** Stops when the next matching messages are halfway, or have arrived. Returns them. */
+export async function waitForMessages(
+  draft: ScriptDraft,
+  messages: Messages,
+  untilArrival: boolean,
+): Promise<MessageView[]> {
   const matches = await filterOf(draft, messages);
-  const first = await draft.look((cluster) => {
+  const found = await draft.look((cluster) => {
     // A second wait for the same kind goes on to the next message.
     const halfway = untilArrival ? Number.NEGATIVE_INFINITY : now(cluster) - LATENCY_MS / 2;
     const isNext: Filter = (message) => matches(message) && message.sentMs > halfway;
-    return nextMessages(cluster, isNext, messages, draft.patienceMs)[0];
+    return nextMessages(cluster, isNext, messages, draft.patienceMs);
   });
+  const [first] = found;
   if (!first) throw draft.error(textError('noSuchMessageSent', {}));
   draft.stop({ atMs: first.sentMs + (untilArrival ? LATENCY_MS + INSTANT_MS : LATENCY_MS / 2) });
+  return found;
 }
 
-/** Acts on one message of each matching link, when it is halfway. `drop` and `deliver` take held messages first. */
+/** Acts on one message of each matching link, when it is halfway. `drop` and `deliver` take held messages first. Returns them. */
 export async function actOnMessages(
   draft: ScriptDraft,
   type: 'drop' | 'hold' | 'deliver',
   messages: Messages,
-): Promise<void> {
+): Promise<MessageView[]> {
   const matches = await filterOf(draft, messages);
   const found = await draft.look((cluster) => {
     const held = type === 'hold' ? [] : onePerLink(cluster, (message) => message.held && matches(message));
@@ -40,6 +46,7 @@ export async function actOnMessages(
     const time = held ? { afterMs: draft.gapMs } : { atMs: sentMs + LATENCY_MS / 2 };
     draft.stop({ ...(at === 0 && time), do: { type, message: selector } });
   }
+  return found;
 }
 
 async function filterOf(draft: ScriptDraft, { kind, from, to }: Messages): Promise<Filter> {

@@ -7,6 +7,7 @@ import { ignoredGroups } from '../advice/grouping.js';
 import { keywordsAsNames, withSeparatorAdvice, wrappedButtons } from '../advice/joined-commands.js';
 import { lineEndWarnings, withLineEndAdvice } from '../advice/line-ends.js';
 import { namesByCommas, withNameAdvice } from '../advice/name-advice.js';
+import { secondTargets } from '../advice/note-advice.js';
 import { ignoredByViews } from '../advice/views.js';
 import {
   joinedTerms,
@@ -159,6 +160,7 @@ function readLine(
   try {
     const read = readCommand(line);
     const warnings = 'key' in read ? warningsOf(read, line) : [];
+    if ('note' in read) warnings.push(...secondTargets(line));
     const declared = 'names' in read && read.names;
     warnings.push(...(declared ? rangeWarnings(declared, 0, line) : rangeWarnings(names, known, line)));
     warnings.push(...keywordsAsNames(names.slice(known), line, isInButton));

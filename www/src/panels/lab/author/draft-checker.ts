@@ -5,7 +5,7 @@ import type { PanelStrings } from '../../../i18n/index.js';
 import type { Scenario } from '../../../model/index.js';
 import type { Problem } from '../../../model/scenario-problem.js';
 import type { AuthorState } from '../../../state/author-state.js';
-import { readText } from '../../../util/decode.js';
+import { compressionOf, decodeText } from '../../../util/decode.js';
 import type { AuthorDraft, Trial } from './author.js';
 import { finished, MAX_SCENARIO, type Times } from './draft.js';
 import { dryRun, linkTo } from './dry-run.js';
@@ -168,13 +168,17 @@ export class DraftChecker {
     this.#onInput(this.#editor.text);
   }
 
-  /** Reads a file. Throws a translated error if it is too large or unreadable. */
+  /** Reads a file. Throws a translated error if it is too large, unreadable or compressed. */
   async read(file: File, words: PanelStrings['share']): Promise<string> {
     const { name, size } = file;
     if (size > MAX_SCENARIO) throw new Error(words.tooLarge(name, size, MAX_SCENARIO));
-    return readText(file).catch(() => {
+    const contents = await file.arrayBuffer().catch(() => {
       throw new Error(words.unreadable(name));
     });
+    const bytes = new Uint8Array(contents);
+    const compression = compressionOf(bytes);
+    if (compression) throw new Error(words.compressed(name, compression));
+    return decodeText(bytes);
   }
 
   dispose(): void {
