@@ -345,6 +345,15 @@ test('only a function replaces the method highlight, also that of a subclass', Q
   expect(calls).toEqual(['subclass S1', 'subclass [object Object]', 'replacement [object Object]', 'replacement S2']);
 });
 
+test('a page can add a method with the name of an attribute', async () => {
+  const { page } = await embed('');
+  const result = await page.evaluate(() => {
+    const element = Object.assign(document.createElement('raft-playground'), { start: () => 'started' });
+    return [element.start(), element.getAttribute('start')];
+  });
+  expect(result).toEqual(['started', null]);
+});
+
 test('properties that are assigned before the element is defined take effect', async () => {
   const early =
     "Object.assign(document.querySelector('raft-playground'), { highlight: 'S2', height: 333, loop: false })";

@@ -14,7 +14,9 @@ export function defineProperties({ prototype }: { prototype: HTMLElement }, attr
         return Reflect.get(HTMLElement.prototype, name, this) ?? this.getAttribute(name);
       },
       set(this: HTMLElement, value: unknown): void {
-        writeAttribute(this, name, value);
+        // A page may add a method of that name, as the console API does with `servers`.
+        if (typeof value === 'function') shareWithAttribute(this, name, value);
+        else writeAttribute(this, name, value);
       },
     });
 }
@@ -23,8 +25,8 @@ export function defineProperties({ prototype }: { prototype: HTMLElement }, attr
  * Lets a method share its name with an attribute: assigning a function replaces the method, and any other value sets the
  * attribute. The property is on the element itself, so that it also covers the method of a subclass.
  */
-export function shareWithAttribute(element: HTMLElement, name: string): void {
-  let replacement: unknown;
+export function shareWithAttribute(element: HTMLElement, name: string, method?: unknown): void {
+  let replacement = method;
   Object.defineProperty(element, name, {
     configurable: true,
     get: (): unknown => replacement ?? Object.getPrototypeOf(element)[name],
@@ -47,5 +49,5 @@ export function takeEarlyValues(element: HTMLElement, attributes: readonly strin
 
 function writeAttribute(element: HTMLElement, name: string, value: unknown): void {
   if (value === false || value === null || value === undefined) element.removeAttribute(name);
-  else if (typeof value !== 'function') element.setAttribute(name, value === true ? '' : String(value));
+  else element.setAttribute(name, value === true ? '' : String(value));
 }
