@@ -32,7 +32,7 @@ export interface Commands {
   togglePlay: undefined;
   /** Number of steps; negative goes back. */
   step: number;
-  /** One press of Step or Back. In the site's Sandbox it skips the steps that show nothing. */
+  /** One press of Step or Back. In the Sandbox it skips the steps that show nothing. */
   stepOnce: 1 | -1;
   /** One press of Next change or Previous change. */
   stepToChange: 1 | -1;

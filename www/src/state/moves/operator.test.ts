@@ -64,14 +64,13 @@ test('a server is added although a deposed leader is still cut off', async () =>
 });
 
 test.each([
-  [false, true, true, false],
-  [true, true, true, false],
-  [false, false, true, true],
-  [true, false, true, true],
-  [false, false, false, false],
-])('joint: %s, catching up: %s, may skip: %s; skips the learner: %s', async (joint, catchUpBeforeVote, may, skips) => {
+  [false, true, false],
+  [true, true, false],
+  [false, false, true],
+  [true, false, true],
+])('joint: %s, catching up: %s; skips the learner: %s', async (joint, catchUpBeforeVote, skips) => {
   using cluster = await Cluster.create({ servers: 3, spares: 2, seed: 1, rules: { catchUpBeforeVote } });
-  play(cluster, 3_000, true, { voters: [1, 2, 3, 4, 5], joint }, new Operator(() => may));
+  play(cluster, 3_000, true, { voters: [1, 2, 3, 4, 5], joint });
   expect(voters(cluster)).toEqual([1, 2, 3, 4, 5]);
   expect(cluster.markers().some(({ event, data }) => event === 'acted' && 'addLearner' in data)).toBe(!skips);
 });

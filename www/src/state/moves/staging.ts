@@ -1,4 +1,4 @@
-// Makes a staging move in the site's Sandbox. Import it on demand: figures must not download it.
+// Makes a staging move in the Sandbox. Import it on demand: figures must not download it.
 
 import type { Run } from '../../engine/run.js';
 import type { Strings } from '../../i18n/index.js';

@@ -9,7 +9,7 @@ export const shortcuts = {
       title: 'Playback',
       keys: [
         ['Space K', 'Play or pause'],
-        ['← →', 'One step back or forward; the site’s Sandbox skips steps that show nothing'],
+        ['← →', 'One step back or forward; the Sandbox skips steps that show nothing'],
         ['Shift ← →', 'Exactly ten steps; forward stops at a breakpoint'],
         ['J Shift+J', 'Next or previous change; skips heartbeats'],
         ['Home End', 'Go to the start or the end; End stops at a breakpoint'],
