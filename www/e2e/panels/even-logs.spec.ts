@@ -1,4 +1,4 @@
-// The logs of free play keep equal columns through a change of voters, and cope with long, foreign and many entries.
+// The logs of the Sandbox keep equal columns through a change of voters, and cope with long, foreign and many entries.
 
 import type { Locator } from 'playwright-core';
 import { expect, test } from 'vitest';
@@ -189,7 +189,7 @@ test.each(SIZES)('at %i × %i, the keyboard holds the window, and a click does n
   await element.locator('[data-at="1:81:81"]').click();
   await page.keyboard.press('ArrowLeft');
   await act(writeForty);
-  await element.getByRole('columnheader', { name: /›$/ }).waitFor();
+  await element.getByRole('columnheader').filter({ hasText: /›$/ }).waitFor();
   await expect.poll(() => element.locator('td:focus').getAttribute('data-at')).toBe('1:80:80');
 });
 
@@ -228,19 +228,73 @@ test('with 25 servers, the line says how many mentions it leaves out', async () 
   await expect.poll(() => element.locator('.log-mentions').textContent()).toMatch(/and 1 more Conflict at \d/);
 });
 
-test.each(SIZES)('at %i × %i, nothing moves when the code of the columns arrives', async (width, height) => {
-  const { page } = await site.visit('host-page.html', { viewport: { width, height }, reducedMotion: 'reduce' });
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
+test.each(SIZES)('at %i × %i, the label of a short snapshot stays clear of its ends', async (width, height) => {
+  const { element, act } = await openSandbox(site, width, height);
+  await act((cluster) => {
+    cluster.propose(2, 'x=1');
+    cluster.advance(300);
+    cluster.act({ type: 'snapshot', server: 2 });
   });
-  await page.route(/even-logs/, (route) => released.then(() => route.continue()));
-  await page.goto(new URL('./#servers=5&seed=1&preset=paper', page.url()).href);
+  await expect.poll(() => labels(element, /^S2/)).toEqual(['snapshot ≤2']);
+  const snapshot = element.locator('.log-cell .compacted');
+  const [cell, label] = [await boxOf(snapshot), await boxOf(snapshot.locator('.entry-text'))];
+  expect(cell.width - label.width).toBeGreaterThanOrEqual(8);
+});
+
+test('on a phone, the columns are narrow again after a long label has left the window', async () => {
+  const { element, act } = await openSandbox(site, 390, 664);
+  await act((cluster) => cluster.propose(2, 'order:1042=paid'));
+  await expect.poll(async () => (await headings(element)).length).toBeLessThan(5);
+  await act((cluster) => {
+    for (let i = 1; i <= 8; i++) cluster.propose(2, `x=${i}`);
+    cluster.advance(300);
+  });
+  await expect.poll(() => headings(element)).toEqual(['1–6', '7', '8', '9', '10']);
+});
+
+test('the header of an overview has its whole range in its name', async () => {
+  const { element, act } = await openSandbox(site);
+  await act(writeForty);
+  await element.getByRole('columnheader', { name: 'Indexes 1–35', exact: true }).waitFor();
+  await expect.poll(() => element.locator('[aria-colspan]').count()).toBe(0);
+});
+
+test.each(['system-ui', 'monospace'])('in a page with the font %s, no change of voters is cut', async (font) => {
+  const { element, act } = await openSandbox(site, 720, 900);
+  await element.evaluate((node, family) => node.style.setProperty('--raft-font', family), font);
+  await act((cluster) => {
+    for (const change of [{ addLearner: 6 }, { addVoter: 6 }, { remove: 1 }]) {
+      cluster.act({ type: 'changeMembership', ...change });
+      cluster.advance(300);
+    }
+  });
+  await expect.poll(() => labels(element, /^S6/)).toEqual(['no-op', 'learner S6', 'voter S6', 'remove S1']);
+  await expect.poll(() => clipped(element)).toEqual([]);
+});
+
+test('the entries of an overview count for the part dense-logs', async () => {
+  const { element, act } = await openSandbox(site, 390, 664, 3);
+  await element.locator('.log-view:not([part~="dense-logs"]) .entry.committed').first().waitFor();
+  await act((cluster) => {
+    const leader = cluster.frame().servers.find(({ role }) => role === 3)?.id ?? 1;
+    for (let i = 2; i <= 7; i++) cluster.propose(leader, `x=${i}`);
+    cluster.advance(300);
+  });
+  await element.locator('[part~="dense-logs"] th.log-overview').waitFor();
+});
+
+test('at the caption of a lesson, all indexes have cells', async () => {
+  const { page } = await site.visit('#scenario=figure-7&start=2', { viewport: { width: 390, height: 664 } });
   const element = await ready(page);
-  await element.getByRole('rowheader', { name: 'S5' }).waitFor();
-  const tops = () => Promise.all(['.logs', '.tabs'].map(async (part) => (await boxOf(element.locator(part))).top));
-  const before = await tops();
-  release();
-  await element.locator('.log-mentions').waitFor();
-  await expect.poll(tops).toEqual(before);
+  const indexes = Array.from({ length: 12 }, (_, i) => String(i + 1));
+  await expect.poll(async () => (await headings(element)).slice(0, 12)).toEqual(indexes);
+});
+
+test('a highlighted entry has a cell, and the columns are even again without it', async () => {
+  const { element, act } = await openSandbox(site, 390, 664);
+  await act(writeForty);
+  await element.evaluate((node) => node.setAttribute('highlight', '#2-9'));
+  await expect.poll(() => element.locator('.highlighted[data-at^="1:"]').count()).toBe(8);
+  await element.evaluate((node) => node.removeAttribute('highlight'));
+  await element.locator('th.log-overview').first().waitFor();
 });

@@ -332,16 +332,14 @@ test('the logs of 25 servers scroll, and all of them are in a figure', async () 
 });
 
 /**
- * S1 is the leader and is cut off. It appends one entry, and the next leader appends `writes`. The element's Sandbox is
- * elsewhere, so it has the grid that other pages have.
+ * S1 is the leader and is cut off. It appends one entry, and the next leader appends `writes`. Details is open, so the
+ * columns are not even.
  */
 async function openDiverged(writes: number): Promise<void> {
   await open('#servers=5&seed=42', { viewport: { width: 1366, height: 660 } });
-  await element.getByRole('button', { name: 'Details', exact: true }).click();
   await element.evaluate((node: Element, count) => {
     const { cluster } = node;
     if (!cluster) throw new Error('no cluster');
-    node.setAttribute('home', 'elsewhere/');
     node.pause();
     cluster.seek(0);
     cluster.timeout(1);
@@ -362,19 +360,16 @@ test('cells narrow to their terms before any is hidden', async () => {
   await expect.poll(indexes).toEqual(Array.from({ length: 14 }, (_, i) => i + 1));
 });
 
-test('long logs fold after the last agreed index, and the keys reach what is folded', async () => {
+test('a log that ends before the window says where, and a jump and the keys reach its conflict', async () => {
   await openDiverged(60);
-  await expect.poll(async () => (await indexes()).filter((index) => index < 10)).toEqual([1, 2]);
   await expect.poll(() => element.locator('.log-note').allTextContents()).toEqual(['← ends at 2']);
   await expect.poll(() => faultsIn(element.locator('.logs'))).toEqual([]);
-  await element.getByRole('gridcell', { name: /x=0/ }).click();
+  await jump('conflict').click();
   await expect.poll(detail).toMatch(/S1, index 2: term 1, x=0, .*conflict/);
-  await expect.poll(indexes).toContain(62);
   await page.keyboard.press('ArrowRight');
   await expect.poll(focused).toBe('1:3:3');
   await page.keyboard.press('End');
   await expect.poll(focused).toBe('1:62:62');
-  await expect.poll(indexes).toContain(1);
   expect(problems).toEqual([]);
 });
 
@@ -385,6 +380,9 @@ test('an overwritten entry leaves no hole in the other logs', async () => {
     node.cluster?.advance(500);
     node.refresh();
   });
+  // A highlight keeps this grid without the letters that Details puts between the entries.
+  await element.evaluate((node) => node.setAttribute('highlight', '#1'));
+  await element.locator('[data-do="logDetails"]').click();
   await element.locator('[data-at="1:2:2"] .overwritten').waitFor();
   const gaps = () =>
     element.locator('[data-at^="2:"] .entry.committed').evaluateAll((entries) => {

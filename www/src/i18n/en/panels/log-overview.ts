@@ -2,6 +2,8 @@ const range = (first: number, last: number): string => (first === last ? `${firs
 
 /** What the Sandbox's logs say about entries that have no cell. */
 export const logOverview = {
+  /** The name of an overview's column, whose visible heading may be abridged. */
+  heading: (first: number, last: number): string => `${first === last ? 'Index' : 'Indexes'} ${range(first, last)}`,
   hint: 'Click, scroll or use the arrow keys to show these entries.',
   /** What a band says to a screen reader, and in its tooltip. */
   band: (place: string, facts: readonly string[]): string => `${place} ${facts.join(', ')}`,

@@ -3,6 +3,7 @@ import type { Strings } from '../../index.js';
 const range = (first: number, last: number): string => (first === last ? `${first}` : `${first}–${last}`);
 
 export const logOverview: Strings['logOverview'] = {
+  heading: (first, last) => `索引 ${range(first, last)}`,
   hint: '点击、滚动或使用方向键，即可显示这些条目。',
   band: (place, facts) => `${place}${facts.join('，')}`,
   entries: (count, firstTerm, lastTerm) =>

@@ -57,10 +57,10 @@ test.each([
   }
 });
 
-test('the columns recover some entries after a long label has left the window, and the rows keep their height', () => {
+test('the columns recover once narrow ones would not show a long label, and the rows keep their height', () => {
   const sizer = sizerWith('balance:bob=300');
-  sizer.forget(12, PHONE);
+  sizer.forget(10, PHONE);
   expect(sizer.fit(PHONE)).toEqual({ columns: 4, lineCount: 2 });
-  sizer.forget(20, PHONE);
+  sizer.forget(11, PHONE);
   expect(sizer.fit(PHONE)).toEqual({ columns: 5, lineCount: 2 });
 });

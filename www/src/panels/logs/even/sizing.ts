@@ -1,7 +1,7 @@
 // Decides how many columns the logs have, and how many lines a row has. This needs no DOM.
 
 import type { LogState } from '../../../model/logs/log-cells.js';
-import { type LineCount, leastColumnPx } from './wrap.js';
+import { estimate, type LineCount, leastColumnPx } from './wrap.js';
 
 export interface Room {
   /** The width that the columns share. */
@@ -26,8 +26,6 @@ const MIN_COLUMNS = 4;
 const ORDINARY_COLUMN_PX = 100;
 /** The overview and two entries. Where four ordinary columns do not fit, the third entry is given up before the rows grow or a label is cut. */
 const MIN_NARROW_COLUMNS = 3;
-/** A long label keeps the columns wide for so many entries after it has left the window, so that mixed labels do not make them flicker. */
-const HOLD_ENTRIES = 8;
 
 /** Sizes the columns of one run by the labels that it has shown. */
 export class ColumnSizer {
@@ -37,22 +35,22 @@ export class ColumnSizer {
   #hasNeededTwoLines = false;
 
   /** Takes note of the labels in a window. Returns whether the size may have changed. */
-  measure({ rows }: LogState): boolean {
+  measure({ rows }: LogState, measure = estimate): boolean {
     let hasGrown = false;
     for (const { log, labels } of rows)
       for (const { index, term } of log.entries) {
         const label = labels.get(index)?.[0] ?? '';
-        const onePx = leastColumnPx(label, term, 1);
+        const onePx = leastColumnPx(label, term, 1, measure);
         if (onePx <= (this.#needs.get(index)?.[1] ?? MIN_COLUMN_PX)) continue;
-        this.#needs.set(index, { 1: onePx, 2: leastColumnPx(label, term, 2) });
+        this.#needs.set(index, { 1: onePx, 2: leastColumnPx(label, term, 2, measure) });
         hasGrown = true;
       }
     return hasGrown;
   }
 
-  /** Forgets the labels that are far from the newest entry. Call it only while the window ends there. */
+  /** Forgets the labels that even the narrowest columns would not show. Call it only while the window follows the newest entry. */
   forget(newest: number, { widthPx }: Room): void {
-    const reach = Math.floor(widthPx / MIN_COLUMN_PX) + HOLD_ENTRIES;
+    const reach = Math.max(fewestColumns(widthPx), Math.floor(widthPx / MIN_COLUMN_PX));
     for (const index of this.#needs.keys()) if (Math.abs(newest - index) > reach) this.#needs.delete(index);
   }
 

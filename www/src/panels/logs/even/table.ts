@@ -3,8 +3,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Strings } from '../../../i18n/index.js';
 import type { Cell, LogRow } from '../../../model/logs/log-cells.js';
+import type { Measure } from '../../../ui/graphics/measure.js';
 import { lastOf, lengthOf, type Span } from '../axis.js';
-import { textPx } from '../columns.js';
+import { FONT_PX, textPx } from '../columns.js';
 import { cellOf, type Grid, indexesOf, serverHead } from '../grid.js';
 import { drawBand } from './band.js';
 import { bandOf, type OverviewSource, scaleOf } from './overview.js';
@@ -21,14 +22,15 @@ export interface EvenTable {
   t: Strings;
   columnPx: number;
   lineCount: LineCount;
+  measure: Measure;
   older: Overview | undefined;
   newer: Overview | undefined;
 }
 
 /** The margins of a band, as in even.css. */
 const BAND_MARGINS_PX = 6;
-/** The border and the margins of a snapshot's cell. */
-const SNAPSHOT_FRAME_PX = 5;
+/** The border and the margins of a snapshot's cell, and a gap that keeps its label off the round corners. */
+const SNAPSHOT_FRAME_PX = 16;
 
 /** A click on older entries goes to those under the pointer, and one on newer entries towards the end. */
 export function drawOverview(
@@ -49,10 +51,10 @@ export function drawOverview(
   const bands = rows.map((row) => bandOf(source, row, span));
   const widthOf = scaleOf(bands, span, Math.floor(columnPx * scale) - BAND_MARGINS_PX);
   return {
-    heading: html`<th scope="col" class="index log-overview${isNewer ? ' newer' : ''}" aria-colindex=${column} aria-colspan=${span.count} title=${t.logOverview.hint} @click=${onClick}>${textPx(whole) <= columnPx ? whole : brief}</th>`,
+    heading: html`<th scope="col" class="index log-overview${isNewer ? ' newer' : ''}" aria-colindex=${column} aria-label=${t.logOverview.heading(span.first, lastOf(span))} title=${t.logOverview.hint} @click=${onClick}>${textPx(whole) <= columnPx ? whole : brief}</th>`,
     cells: rows.map(
       (row, i) =>
-        html`<td class="log-overview" aria-colindex=${column} aria-colspan=${span.count} @click=${onClick}>${drawBand(t, row, bands[i] ?? [], span, widthOf)}</td>`,
+        html`<td class="log-overview" aria-colindex=${column} @click=${onClick}>${drawBand(t, row, bands[i] ?? [], span, widthOf)}</td>`,
     ),
   };
 }
@@ -89,10 +91,11 @@ export function drawTable(table: EvenTable, plain: Grid): TemplateResult {
 }
 
 /** An entry has its full label, because signs such as `+S7` are misread. A snapshot always has the word for it. */
-function linesOf({ t, lineCount }: EvenTable, row: LogRow, cell: Cell, widthPx: number): string[] {
-  if (cell.kind === 'entry') return wrap(row.labels.get(cell.first)?.[0] ?? '', cell.entry.term, lineCount, widthPx);
+function linesOf({ t, lineCount, measure }: EvenTable, row: LogRow, cell: Cell, widthPx: number): string[] {
+  if (cell.kind === 'entry')
+    return wrap(row.labels.get(cell.first)?.[0] ?? '', cell.entry.term, lineCount, widthPx, measure);
   const { lastIncludedIndex: index, lastIncludedTerm: term } = row.log;
   const { snapshot } = t.logOverview;
   const texts = [t.logs.snapshotThrough(index, term), t.logs.snapshotThrough(index), `${snapshot} ≤${index}`];
-  return [texts.find((text) => textPx(text) + SNAPSHOT_FRAME_PX <= widthPx) ?? snapshot];
+  return [texts.find((text) => measure(text, FONT_PX) + SNAPSHOT_FRAME_PX <= widthPx) ?? snapshot];
 }
