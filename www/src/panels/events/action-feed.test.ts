@@ -33,6 +33,20 @@ function transcript(feed: ActionFeed, t: Strings = en): string[] {
     .reverse();
 }
 
+test("the script's actions are not listed as the user's", async () => {
+  const script = [
+    { atMs: 1_000, do: crash(1) },
+    { atMs: 1_200, do: restart(1) },
+  ];
+  const scenario = { version: 5, id: 'own', title: { en: 'Own' }, cluster: { servers: 3 }, script };
+  const run = await Cluster.load(JSON.stringify(scenario));
+  run.advance(1_100);
+  run.act(crash(2));
+  run.advance(500);
+  expect(run.linesCarriedOut()).toBe(script.length);
+  expect(told(new ActionFeed(run))).toEqual(['You crashed S2.']);
+});
+
 /** An action, or milliseconds to wait. */
 type Line = Action | number;
 const write = (value: string, more = {}): Action => ({ type: 'clientWrite', client: 'A', key: 'x', value, ...more });

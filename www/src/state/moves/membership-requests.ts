@@ -19,6 +19,7 @@ import {
   servesGoal,
 } from '../../model/membership-request.js';
 import { markersOf } from '../queries/marker-feed.js';
+import { isScripted } from './scripted.js';
 import { onBranch, type StoredGoal } from './stored-goals.js';
 
 /** A step that concerns the user's goal. */
@@ -84,7 +85,8 @@ function readStep(cluster: Cluster, marker: Acted, goal: MembershipGoal | null):
   }
   const asked = readGoalNote(action);
   if (asked === undefined || asked?.voters.some((id) => id > cluster.frame().header.servers)) return undefined;
-  return isScripted(cluster, step) ? undefined : { step, goal: asked, kind: 'press' };
+  // A script that was recorded in the Sandbox has the requests too.
+  return isScripted(cluster, marker) ? undefined : { step, goal: asked, kind: 'press' };
 }
 
 /** A later action takes precedence over a goal, whether it comes from Remove, the inspector, the console or a script. */
@@ -119,11 +121,4 @@ function outcomeOf(cluster: Cluster, marker: Marker): Outcome {
   };
   outcomes.set(marker, outcome);
   return outcome;
-}
-
-/** Whether the note of a step is a line of the script. A script that was recorded in the Sandbox has the requests too. */
-function isScripted(cluster: Cluster, step: number): boolean {
-  const { script = [] } = cluster.experiment;
-  if (!script.some((line) => line.do?.type === 'note')) return false;
-  return cluster.at(step - 1).linesCarriedOut() < cluster.at(step).linesCarriedOut();
 }
