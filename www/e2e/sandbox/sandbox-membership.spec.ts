@@ -174,3 +174,18 @@ test('a link from the middle of a change finishes it', async () => {
   await expect.poll(votersOf).toEqual([1, 2, 3, 4, 5, 6]);
   expect(problems).toEqual([]);
 });
+
+test('on a phone, a caption without a voter table gives its room back to the ring', async () => {
+  const options = { viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' } as const;
+  const element = await ready((await site.visit('#scenario=joint-consensus', options)).page);
+  const goTo = (caption: number) => element.evaluate((node: RaftPlayground, number) => node.goTo(number), caption);
+  const serverWidth = async () => Math.round((await boxOf(element.locator('[data-server="3"]'))).width);
+  await goTo(1);
+  await element.getByText('The set of voting servers').last().waitFor();
+  const usual = await serverWidth();
+  await goTo(3);
+  await element.locator('.voter-table').waitFor();
+  await goTo(5);
+  await element.locator('.voter-table').waitFor({ state: 'detached' });
+  await expect.poll(serverWidth).toBeGreaterThanOrEqual(usual);
+});
