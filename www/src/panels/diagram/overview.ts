@@ -22,7 +22,7 @@ export interface OverviewState {
   width: number;
   /** A range that is being drawn. */
   brush: readonly [number, number] | null;
-  /** In free play, where the bands begin. Otherwise the events tell that. */
+  /** In the application, where the bands begin. Otherwise the events tell that. */
   memberTerms?: readonly TermStart[] | undefined;
 }
 

@@ -21,7 +21,7 @@ export interface HistoryState {
   operations: readonly OperationView[];
   ticks: ReadonlyMap<string, readonly Tick[]>;
   markers: readonly Marker[];
-  /** In free play, where the bands begin. Otherwise the markers tell that. */
+  /** In the application, where the bands begin. Otherwise the markers tell that. */
   memberTerms?: readonly TermStart[] | undefined;
   timeMs: number;
   endTimeMs: number;

@@ -1,4 +1,4 @@
-// The bands of terms in free play. The timeline, the diagram's overview and the client history all take them from here.
+// The bands of terms in the application. The timeline, the diagram's overview and the client history all take them from here.
 
 import { atHead, type Run } from '../../engine/run.js';
 import { stateAt } from '../../model/events/step-events.js';

@@ -48,6 +48,8 @@ export const toolbar = {
   addServer: 'Add server',
   addServerHint: 'It joins as a learner and becomes a voter once it has caught up',
   addVoterHint: 'It joins as a voter, because “Catch up before voting” is off',
+  joining: (servers: readonly number[]): string =>
+    `Adding ${servers.map((id) => `S${id}`).join(', ')}: a learner gets its vote once it has caught up`,
   adding: (servers: readonly number[]): string => `Adding ${servers.map((id) => `S${id}`).join(', ')}…`,
   andRemoved: (servers: number): string => `+ ${servers} removed`,
   /** `index` is the entry that removed it, if a log still has that. */

@@ -45,6 +45,7 @@ export const toolbar: Strings['toolbar'] = {
   addServer: '添加节点',
   addServerHint: '先作为 Learner 加入，追上日志后成为投票成员',
   addVoterHint: '“新节点追上日志后才投票”已关闭，新节点直接成为投票成员',
+  joining: (servers) => `正在添加 ${servers.map((id) => `S${id}`).join('、')}：Learner 追上日志后获得投票权`,
   adding: (servers) => `正在添加 ${servers.map((id) => `S${id}`).join('、')}…`,
   andRemoved: (servers) => `+ ${servers} 个已移除`,
   missedRemoval: (server, index) =>
