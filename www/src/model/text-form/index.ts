@@ -11,9 +11,9 @@ import { textError } from './reasons.js';
 import type { IgnoredGroups, Script } from './script.js';
 
 export { refuseJoinedComment } from './advice/line-ends.js';
-export { refuseButtons, withoutButtons } from './parser/buttons.js';
+export { withoutButtons } from './parser/buttons.js';
 export { ignoredOptions } from './parser/option-lines.js';
-export { parse } from './parser/parse.js';
+export { parse, refuseAdditions } from './parser/parse.js';
 
 /** The scenario that a parsed text describes, and how to display it. */
 export async function compileText(script: Script): Promise<Compiled> {

@@ -2,7 +2,8 @@
 
 import { type ClusterConfig, MAX_SERVERS, type RuleName, type Scenario } from '../../engine.js';
 import { DEFAULT_VERSION } from './compiler/versions.js';
-import type { Server } from './parser/line.js';
+import { inLine, type Server } from './parser/line.js';
+import { textError } from './reasons.js';
 import type { Command, Script, Statement } from './script.js';
 import { CLIENT_TIMEOUT_MS, HEARTBEAT_MS, LATENCY_MS, LONG_TIMEOUTS_MS, TIMEOUTS_MS } from './timing.js';
 
@@ -34,7 +35,7 @@ export function outline(script: Script): Scenario {
   const { settings, statements } = script;
   const logged = statements.flatMap((one) => (one.type === 'log' ? one.logs.map(({ server }) => server) : []));
   const { servers = logged.length > 0 ? Math.min(Math.max(1, ...logged), MAX_SERVERS) : DEFAULT_SERVERS } = settings;
-  const { seed = 1, compare, title } = settings;
+  const { seed = 1, compare, spares, title } = settings;
   const has = (type: Statement['type']) => statements.some((one) => one.type === type);
   const timeouts = settings.timeouts ?? (leaderChoice(statements) ? LONG_TIMEOUTS_MS : TIMEOUTS_MS);
 
@@ -43,6 +44,8 @@ export function outline(script: Script): Scenario {
   const ofButtons = script.buttons?.flatMap(({ commands }) => commands).flatMap(addedBy) ?? [];
   for (const added of [...statements.map(addedBy), ofButtons])
     while (added.includes(total + 1) && total < MAX_SERVERS) total++;
+  if (spares && total + spares.count > MAX_SERVERS)
+    throw inLine(spares.line, textError('tooManyTextSpares', { max: MAX_SERVERS, count: total }), 'spares');
 
   const initial = initialRules(script);
   const rule = typeof compare === 'string' ? compare : initial[0]?.rule;
@@ -55,7 +58,7 @@ export function outline(script: Script): Scenario {
 
   const cluster: ClusterConfig = {
     servers,
-    spares: total - servers,
+    spares: total - servers + (spares?.count ?? 0),
     seed,
     rules,
     options: {

@@ -207,7 +207,7 @@ async function openTextForm(text: string, source: Source, isInPlace = true): Pro
     parse: parseText,
     compileText,
     withoutButtons,
-    refuseButtons,
+    refuseAdditions,
     ignoredOptions,
   } = await loadModule(import('../../model/text-form/index.js'));
   const read = isInPlace ? { text, warnings: [] } : withoutButtons(text);
@@ -220,7 +220,7 @@ async function openTextForm(text: string, source: Source, isInPlace = true): Pro
   const { seed = settings.seed, rule = settings.rule, variant = settings.variant } = source;
   const isNamed = scenario !== undefined || source.src !== undefined;
   if (isNamed && statements.length === 0) {
-    refuseButtons(parsed);
+    refuseAdditions(parsed);
     return openSource({ ...source, script: undefined, scenario, seed, rule, variant });
   }
   const isOn = parseRuleSwitch(rule);

@@ -29,7 +29,7 @@ const LATER_STATEMENTS: readonly Statement['type'][] = [
 
 /** Whether the text may have been written for the first release of the text form. */
 export const mayHaveFirstVersion = ({ settings, statements }: Script): boolean =>
-  settings.version === undefined && !settings.names && !statements.some(isLater);
+  settings.version === undefined && !settings.names && !settings.spares && !statements.some(isLater);
 
 function isLater(statement: Statement): boolean {
   if ('waits' in statement && statement.waits === false && !('key' in statement)) return true;

@@ -90,8 +90,15 @@ function readScript(text: string): Script {
   if (doubts.ignoredGroups.length > 0) script.ignoredGroups = doubts.ignoredGroups;
   const [first] = script.statements;
   if (first && script.settings.scenario !== undefined) throw inLine(first.line, textError('builtInExtended', {}));
-  if (script.settings.scenario !== undefined) refuseButtons(script);
+  if (script.settings.scenario !== undefined) refuseAdditions(script);
   return script;
+}
+
+/** Throws if a text whose run comes from elsewhere has buttons or spares. */
+export function refuseAdditions(script: Script): void {
+  refuseButtons(script);
+  const { spares } = script.settings;
+  if (spares) throw inLine(spares.line, textError('sparesWithScenario', {}), 'spares');
 }
 
 /** Without an `allow` line, a mistake is reported at the first button, which implies one. */
