@@ -1,5 +1,6 @@
 // The live figure of the builder, and what the form and the code need to know about it.
 
+import { figureOf } from '../../src/element/attributes.js';
 import type { Language } from '../../src/i18n/index.js';
 import type { Scenario } from '../../src/model/index.js';
 import { momentsOfLines, withoutOption } from '../../src/model/text-form/editing.js';
@@ -79,7 +80,7 @@ export class Preview {
     const isWanted = () => request === this.#request;
     this.status = 'loading';
     this.#line = 0;
-    this.box.querySelector('.loading')?.remove();
+    this.#removeLoading();
     await new Promise((resolve) => setTimeout(resolve, delayMs));
     let figure: BuiltFigure | null = null;
     let error: unknown = null;
@@ -112,7 +113,7 @@ export class Preview {
     }
     const problems = await problemsOf(figure, error, language);
     if (!isWanted()) return;
-    this.box.querySelector('.loading')?.remove();
+    this.#removeLoading();
     this.problems = problems;
     this.status = error === null ? 'ready' : 'failed';
     this.#onChange();
@@ -190,8 +191,12 @@ export class Preview {
     return timeMs && Number(timeMs.toFixed(3));
   }
 
-  /** Loads the element out of sight. Rejects with the failure that it reports. */
-  async #load(element: RaftPlayground, figure: Figure): Promise<Loaded | null> {
+  #removeLoading(): void {
+    for (const element of this.box.querySelectorAll('.loading')) element.remove();
+  }
+
+  /** Opens the element out of sight. Rejects with the failure that it reports. */
+  async #open(element: RaftPlayground): Promise<void> {
     element.classList.add('loading');
     await new Promise((resolve, reject) => {
       element.addEventListener('ready', resolve);
@@ -201,8 +206,26 @@ export class Preview {
       });
       this.box.append(element);
     });
-    const rows = await fitRows(element);
-    const [poster, recorded] = await Promise.all([element.poster(), recordingOf(figure)]);
+  }
+
+  /** The whole Sandbox has no poster of its own, so it gets that of the same run as a figure. */
+  async #sandboxPoster({ attributes, ...figure }: Figure): Promise<string> {
+    const still = createFigure(withoutAutoplay({ ...figure, attributes: { ...attributes, controls: 'mini' } }));
+    try {
+      await this.#open(still);
+      return await still.poster();
+    } finally {
+      still.remove();
+    }
+  }
+
+  async #load(element: RaftPlayground, figure: Figure): Promise<Loaded | null> {
+    await this.#open(element);
+    const isFigure = figureOf(element) !== null;
+    const rows = isFigure ? await fitRows(element) : null;
+    const [poster, recorded] = isFigure
+      ? await Promise.all([element.poster(), recordingOf(figure)])
+      : [await this.#sandboxPoster(figure), null];
     const height = Math.ceil(element.getBoundingClientRect().height);
     const { cluster, moments } = element;
     if (!cluster) return null;

@@ -29,7 +29,8 @@ const en = {
     outdatedParts: 'This site has been updated. Reload the page, and try again.',
     otherFile:
       'This figure loads its run from another file. Open that file in the Sandbox, then choose Share and “Put this run in a post”.',
-    notFigure: 'It cannot hold the Sandbox or a lesson. Remove the option “controls” or “layout”.',
+    notFigure:
+      'It cannot hold the Sandbox or a lesson. Copy its code from the tab “Code”, or remove the option “controls” or “layout”.',
   } satisfies Record<FileProblem, string>,
   saved: (name: string, size: string): string => `Downloaded ${name} (${size})`,
   aboutFile: 'The file holds the whole figure, and plays after a double click. To edit it later, drop it on this page.',
@@ -87,7 +88,7 @@ const zh: Strings = {
       '缺少所需的脚本。如果处于离线状态，请联网后刷新；如果刚运行 npm start，请等它输出 package 一行；npm run dev 不会构建这些脚本。',
     outdatedParts: '网站已更新，请刷新页面后重试。',
     otherFile: '这张交互图的运行来自另一个文件。请先在沙盒中打开该文件，再点“分享”里的“把这次运行放进文章”。',
-    notFigure: '不支持打包整个沙盒或课程，请去掉 controls 或 layout 选项。',
+    notFigure: '不支持打包整个沙盒或课程。请改从“嵌入代码”标签页复制代码，或去掉 controls 或 layout 选项。',
   },
   saved: (name, size) => `已下载 ${name}（${size}）`,
   aboutFile: '整张交互图都在这个文件里，双击即可播放。以后想修改，把它拖回本页即可。',

@@ -33,6 +33,7 @@ describe('a picture for a width', () => {
     ['the default views', STORY, {}],
     ['a diagram', `show ring diagram caption\n${STORY}`, {}],
     ['a sequence', `show sequence caption\n${STORY}`, {}],
+    ['a live cluster', 'spares 4\ncontrols full\nautoplay', {}],
     ['nine servers', 'servers 9\nelect S1\n> Nine.', {}],
     ['compared runs', `compare pre-vote\n${STORY}`, {}],
     ['panels', STORY, { panels: true }],

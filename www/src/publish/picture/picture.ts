@@ -132,10 +132,8 @@ export function documentOf(picture: Block, language: Language, theme: Theme = 'l
 /** By the light colour. */
 const DARK = new Map(COLOURS.map((name) => [LIGHT[name], tokenOf(name)?.match(/#\w+/g)?.[1]]));
 
-/** A block that asks for the whole Sandbox gets the default views. */
+/** A block that asks for the whole Sandbox is drawn as a figure. */
 function optionsOf(attributes: Attributes): FigureOptions {
   const resting = { ...(!('start' in attributes) && { rest: '' }), ...attributes };
-  return (
-    figureOf(asElement(resting)) ?? (figureOf(asElement({ ...resting, show: 'ring logs caption' })) as FigureOptions)
-  );
+  return figureOf(asElement(resting)) ?? (figureOf(asElement({ ...resting, controls: 'mini' })) as FigureOptions);
 }
