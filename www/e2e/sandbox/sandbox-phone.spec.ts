@@ -5,7 +5,7 @@ import { readPuzzle } from '../../../tools/scripts/site/challenge-files.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
 import { checkedChallenge, encodeMoves } from '../../src/course/challenge/index.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { isInView, ready } from '../support/element.js';
+import { isInView, openRequestForm, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { barButton } from '../support/stage-moves.js';
 
@@ -113,4 +113,19 @@ test('a tab looks open only while it is in view, and an action brings the cluste
   await element.locator('[data-do="addServer"]').click();
   await expect.poll(() => isInView(server)).toBe(true);
   await expect.poll(isRaised).toBe(false);
+});
+
+test('the request form leaves the cluster its room, and Write shows what it sends next', async () => {
+  const element = await ready((await site.visit(SANDBOX, PHONE)).page);
+  const shown = element.locator('[data-do="write"] .next-write');
+  await openRequestForm(element);
+  await expect.poll(() => element.locator('.stage').evaluate((node) => node.clientHeight)).toBeGreaterThanOrEqual(185);
+  await element.locator('[name="key"]').fill('city');
+  await element.locator('[name="value"]').fill('Paris');
+  await element.locator('[data-act="write"]').click();
+  await element.locator('[data-do="closeSheet"]').click();
+  await expect.poll(() => shown.getAttribute('data-text')).toBe('city=1');
+  await expect.poll(() => isInView(shown)).toBe(true);
+  await shown.click();
+  await expect.poll(() => element.locator('.ring-view').textContent()).toMatch(/city\s=\s1/);
 });

@@ -19,6 +19,7 @@ export function followHeight(container: HTMLElement): void {
     isAuto ??= growsWithContent(host, container);
     const height = isAuto ? innerHeight - BAR_PX : host.clientHeight;
     for (const [name, limit] of Object.entries(CLASSES)) container.classList.toggle(name, height < limit);
+    container.classList.toggle('height-auto', isAuto);
     container.style.setProperty('--_element-height', `${height}px`);
   };
   // With `height: auto` the classes resize the element, which is an error inside the observer's callback.

@@ -20,20 +20,28 @@ export function revealOpenedTabs(container: HTMLElement): void {
   };
   // The margin leaves out what lies behind the tabs while they stick to the lower edge.
   new IntersectionObserver(onChange, { root: workspace, rootMargin: '0px 0px -40px' }).observe(panels);
+  // Inside another page, the user can scroll the column only after something in it was revealed, and until it is back at the top.
+  workspace.addEventListener('scroll', () => workspace.classList.toggle('is-scrolled', workspace.scrollTop > 0));
   container.addEventListener(COMMAND_EVENT, (event) => {
     const isAction = (event.target as Element).closest('.tools, [data-shows-cluster]') !== null;
     if (isAction && isTabInView && workspace.scrollTop > stage.clientHeight / 2) workspace.scrollTop = 0;
-    reveal((event as CustomEvent<Command>).detail, container, workspace, panels);
+    reveal((event as CustomEvent<Command>).detail, container, panels);
   });
 }
 
-function reveal({ name }: Command, container: HTMLElement, workspace: Element, panels: Element): void {
+function reveal({ name }: Command, container: HTMLElement, panels: Element): void {
   const opensTab = name === 'showPanel' || name === 'why' || name === 'explain';
   if (opensTab || name === 'select') panels.scrollTop = 0;
   // A sheet that has taken the place of the tabs gives it back.
   if (opensTab && container.querySelector('.has-sheet') && getComputedStyle(panels).visibility === 'hidden')
     dispatch(container, 'sheet', null);
-  if (name !== 'showPanel') return;
+  if (name === 'showPanel') revealPanels(container);
+}
+
+/** Scrolls the column until enough of the open tab's panel is in view. */
+export function revealPanels(container: HTMLElement): void {
+  const [workspace, panels] = ['.workspace', '.panels'].map((selector) => container.querySelector(selector));
+  if (!workspace || !panels) return;
   const { top, height } = panels.getBoundingClientRect();
   const shown = workspace.getBoundingClientRect().bottom - top;
   if (shown < ENOUGH) workspace.scrollTop += Math.min(height, workspace.clientHeight * 0.7) - shown;

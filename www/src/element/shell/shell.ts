@@ -65,6 +65,10 @@ export class Shell extends PanelViews {
     }
   }
 
+  revealTab(): void {
+    this.look.revealTab?.(this.container);
+  }
+
   override dispose(): void {
     super.dispose();
     this.announcer.dispose();

@@ -20,6 +20,9 @@ function open(button: HTMLElement, popup: HTMLElement): void {
     button.ariaExpanded = String(isOpen);
     // For base.css. Another popup of this bar may be open too.
     bar?.toggleAttribute('data-popup', bar.querySelector('[aria-expanded="true"] + .popup') !== null);
+    // For application.css.
+    const main = button.closest('.main');
+    main?.toggleAttribute('data-open-popup', main.querySelector('[data-popup]') !== null);
   };
   const close = () => {
     expand(false);
