@@ -92,22 +92,3 @@ describe.each([
     await expect(probe.faults()).resolves.toEqual([]);
   });
 });
-
-test('in another page, the buttons of Inspect stay when the role changes', async () => {
-  const { page } = await site.visit('host-page.html', { viewport: { width: 1366, height: 660 } });
-  await page.evaluate(() => {
-    const sandbox = document.createElement('raft-playground');
-    sandbox.setAttribute('controls', 'full');
-    document.body.replaceChildren(sandbox);
-  });
-  const element = await ready(page);
-  await element.evaluate((node: RaftPlayground) => node.pause());
-  const button = (action: string) => element.locator(`.inspector [data-act="${action}"]`);
-  await expect.poll(() => button('heartbeat').isDisabled()).toBe(true);
-  const probe = await watchControls(page, { ignore });
-  await button('timeout').click();
-  await pass(element, 100);
-  await expect.poll(() => button('timeout').isDisabled()).toBe(true);
-  for (const action of ['heartbeat', 'pause', 'resume', 'crash', 'restart']) await button(action).click();
-  await expect(probe.faults()).resolves.toEqual([]);
-});

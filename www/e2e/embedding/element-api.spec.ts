@@ -1,8 +1,10 @@
 // The public interface of both elements (docs/element.md). Pages in the wild rely on every name here.
 
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { dist } from '../../../tools/scripts/build/paths.mjs';
 import { contrast as zhContrast } from '../../src/i18n/zh/contrast.js';
 import { position } from '../support/element.js';
 import { useSite } from '../support/harness.js';
@@ -304,7 +306,7 @@ test.each([
 });
 
 test('every documented attribute has a property that writes it', QUICK, async () => {
-  const manifest = JSON.parse(readFileSync(new URL('../../../dist/custom-elements.json', import.meta.url), 'utf8'));
+  const manifest = JSON.parse(readFileSync(join(dist, 'custom-elements.json'), 'utf8'));
   const elements: { tagName?: string; attributes: { name: string }[] }[] = manifest.modules.flatMap(
     ({ declarations }: { declarations: unknown[] }) => declarations,
   );

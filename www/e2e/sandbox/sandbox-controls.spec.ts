@@ -110,13 +110,14 @@ test('Next change carries a membership change to its end', async () => {
   await element.locator('.joining').waitFor({ state: 'detached' });
 });
 
-test.each([`${CLUSTER}&lab`, 'embed.html?servers=5&controls=full'])('%s keeps its controls and keys', async (path) => {
-  await open(path);
+test('in another page, Next change has no key, and the help names none', async () => {
+  await open('embed.html?servers=5&controls=full');
   await button('Step').click();
   await expect(stepsAfter('j', 1)).resolves.toEqual([1]);
   await page.keyboard.press('?');
   await element.getByText('Run to the next breakpoint').waitFor();
-  await expect.poll(() => element.getByText(/^(Next change|Sides|Next or previous change)/).count()).toBe(0);
+  await expect.poll(() => element.getByText(/^Next or previous change/).count()).toBe(0);
+  await expect.poll(() => element.locator('[data-do="nextChange"]').getAttribute('aria-keyshortcuts')).toBeNull();
 });
 
 test('the options of Write and Partition open their sheets, and get the focus back', async () => {

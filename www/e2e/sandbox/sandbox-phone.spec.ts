@@ -117,6 +117,7 @@ test('a tab looks open only while it is in view, and an action brings the cluste
 
 test('the request form leaves the cluster its room, and Write shows what it sends next', async () => {
   const element = await ready((await site.visit(SANDBOX, PHONE)).page);
+  await element.evaluate((node: RaftPlayground) => void node.cluster?.advance(500));
   const shown = element.locator('[data-do="write"] .next-write');
   await openRequestForm(element);
   await expect.poll(() => element.locator('.stage').evaluate((node) => node.clientHeight)).toBeGreaterThanOrEqual(185);

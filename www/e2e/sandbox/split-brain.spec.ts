@@ -60,25 +60,25 @@ test.for([1, 2, 3, 4, 5])('split brain has the same result if S%i leads first', 
   expect(problems).toEqual([]);
 });
 
-test.each([
-  ['#servers=5&seed=1', 'an idle client to the newer leader', { client: 'C', server: 4 }],
-  ['embed.html?servers=5&seed=1&controls=full', 'client A, and names no server', { client: 'A', server: null }],
-])('in %s, W sends from %s', async (path, _, expected) => {
-  const element = await ready((await site.visit(path, { reducedMotion: 'reduce' })).page);
-  await element.evaluate(({ cluster }: RaftPlayground) => {
-    cluster?.act({ type: 'setRule', rule: 'voteStickiness', on: false });
-    cluster?.timeout(1);
-    cluster?.advance(100);
-    cluster?.act({ type: 'partition', groups: [[1], [2, 3, 4, 5]] });
-    cluster?.timeout(4);
-    cluster?.deliverAll();
-    cluster?.act({ type: 'clientWrite', client: 'A', key: 'x', value: '1', server: 1 });
-  });
-  await element.getByRole('button', { name: /^Write/ }).press('w');
-  const last = () =>
-    element.evaluate(({ cluster }: RaftPlayground) => cluster?.lastEvents({ kinds: ['acted'] })[0]?.data);
-  await expect.poll(async () => ({ server: null, ...(await last()) })).toMatchObject({ value: '2', ...expected });
-});
+test.each(['#servers=5&seed=1', 'embed.html?servers=5&seed=1&controls=full'])(
+  'in %s, W sends from an idle client to the newer leader',
+  async (path) => {
+    const element = await ready((await site.visit(path, { reducedMotion: 'reduce' })).page);
+    await element.evaluate(({ cluster }: RaftPlayground) => {
+      cluster?.act({ type: 'setRule', rule: 'voteStickiness', on: false });
+      cluster?.timeout(1);
+      cluster?.advance(100);
+      cluster?.act({ type: 'partition', groups: [[1], [2, 3, 4, 5]] });
+      cluster?.timeout(4);
+      cluster?.deliverAll();
+      cluster?.act({ type: 'clientWrite', client: 'A', key: 'x', value: '1', server: 1 });
+    });
+    await element.getByRole('button', { name: /^Write/ }).press('w');
+    const last = () =>
+      element.evaluate(({ cluster }: RaftPlayground) => cluster?.lastEvents({ kinds: ['acted'] })[0]?.data);
+    await expect.poll(last).toMatchObject({ value: '2', client: 'C', server: 4 });
+  },
+);
 
 test('a write to the old leader leaves the confirmed one in view', async () => {
   const { element, button, act } = await openSandbox(site);
