@@ -1,6 +1,7 @@
 // What the clients of a run have asked last.
 
 import type { Run, RunState } from '../../engine/run.js';
+import { latestEvents } from '../events/latest-events.js';
 import type { OperationView, ViolationView } from '../index.js';
 import type { ClientFact } from '../stage-facts.js';
 import { isStale } from './stale-reads.js';
@@ -51,7 +52,7 @@ export function isExpired(run: Run, { operation: { returnedMs }, server, stale }
 /** A request that ends because its server crashes is `unknown`, and has no answer. */
 function hasCrashedSinceAnswer(run: RunState, { returnedMs, outcome }: OperationView, server: number | null): boolean {
   if (returnedMs === null || !server || outcome === 'unknown') return false;
-  return run.lastEvents({ server, kinds: ['crashed'], limit: 1 }).some(({ timeMs }) => timeMs >= returnedMs);
+  return latestEvents(run, { server, kinds: ['crashed'] }).some(({ timeMs }) => timeMs >= returnedMs);
 }
 
 /** Whether the history or the checker shows that a read returned an outdated value. */

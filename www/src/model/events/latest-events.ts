@@ -1,5 +1,5 @@
 import type { EventQuery } from '../../engine/cluster.js';
-import type { Run } from '../../engine/run.js';
+import type { RunState } from '../../engine/run.js';
 import type { EventView } from '../index.js';
 
 interface Search {
@@ -10,10 +10,13 @@ interface Search {
   found: readonly EventView[];
 }
 
-const searches = new WeakMap<Run, Map<string, Search>>();
+const searches = new WeakMap<RunState, Map<string, Search>>();
 
 /** `run.lastEvents(query)` for a view that asks at every step: it searches only the events since the same query was last made. */
-export function latestEvents(run: Run, query: Pick<EventQuery, 'server' | 'kinds' | 'limit'>): readonly EventView[] {
+export function latestEvents(
+  run: RunState,
+  query: Pick<EventQuery, 'server' | 'kinds' | 'limit'>,
+): readonly EventView[] {
   const { branch, headStep, events } = run.frame().header;
   const known = searches.get(run) ?? new Map<string, Search>();
   const key = JSON.stringify(query);
