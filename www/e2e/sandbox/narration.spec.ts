@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { clickControl, position, ready } from '../support/element.js';
 import { useSite, type VisitOptions } from '../support/harness.js';
+import { keeps } from '../support/kept.js';
 
 const site = useSite();
 let element: Locator;
@@ -65,15 +66,10 @@ test('the line follows each of the five actions, a crash and a restart', async (
   expect(problems).toEqual([]);
 });
 
-test('after Undo and after other actions, a step takes the place of the result', async () => {
+test('after an action without a sentence, and once Auto traffic has begun, a step takes the place of the result', async () => {
   await open();
   await electS1();
-  for (const other of [
-    () => press('undo-deed'),
-    () => clickControl(element, '[data-preset="production"]'),
-    () => element.evaluate((node: RaftPlayground) => node.cluster?.crash(3)),
-    () => press('traffic'),
-  ]) {
+  for (const other of [() => clickControl(element, '[data-preset="production"]'), () => press('traffic')]) {
     await press('write');
     await settle();
     await expect.poll(line).toContain('confirmed');
@@ -142,7 +138,7 @@ test('after the write the line asks for the crash, then gives the answer, and th
   await expect.poll(line).toMatch(/^Write x = 2: confirmed\. 4 of 5 servers have a copy\.$/);
 });
 
-test('in another page, the line suggests nothing', async () => {
+test("in another page, the line also narrates an action of the page's script", async () => {
   const { page } = await site.visit('host-page.html', { reducedMotion: 'reduce' });
   await page.evaluate(() => {
     const sandbox = document.createElement('raft-playground');
@@ -152,7 +148,7 @@ test('in another page, the line suggests nothing', async () => {
   });
   element = await ready(page);
   await electS1();
-  await expect.poll(line).toBe('');
+  await expect.poll(line).toBe('You let the timer of S1 run out. S1 is the new leader.');
   await press('write');
   await expect.poll(line).toContain('Write x = 1');
 });
@@ -269,6 +265,23 @@ test('a run that already has actions gets no first suggestion', async () => {
   await expect.poll(line).toContain('Press Write');
   await element.evaluate((node: RaftPlayground) => node.cluster?.changeMembership({ remove: 3 }));
   await settle();
-  await element.locator('.step-line').waitFor();
-  await expect.poll(line).toBe('');
+  await expect.poll(line).toMatch(/^You asked to remove S3\./);
+  await expect.poll(() => element.locator('.suggestion').count()).toBe(0);
+});
+
+test('the line comes back after a reload, and names the move that Undo takes back', { tags: 'quick' }, async () => {
+  const { page, problems } = await open();
+  await electS1();
+  await click('Snapshot');
+  await expect.poll(line).toMatch(/^You asked for a snapshot\./);
+  const said = await line();
+  await keeps(page);
+  await page.reload();
+  await ready(page);
+  await expect.poll(line).toBe(said);
+  await press('undo-deed');
+  await expect.poll(line).toBe('Just before you asked for a snapshot. S1 leads, and reaches 5 of 5 servers.');
+  await press('back');
+  await expect.poll(stepLine).toMatch(/^Step \d+ /);
+  expect(problems).toEqual([]);
 });

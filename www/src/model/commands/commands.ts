@@ -24,6 +24,8 @@ export interface Commands {
   /** Draws the reason behind something, or closes that drawing. */
   focus: Selected | null;
   seekStep: number;
+  /** Goes to the step just before a move. */
+  rewind: number;
   seekTime: number;
   /** A place on the axis of the run's story. */
   seekStory: number;

@@ -4,3 +4,7 @@ import type { Scenario, Words } from '../index.js';
 export function captionOf({ script }: Scenario, linesDone: number): Words | null {
   return script?.slice(0, linesDone).findLast(({ caption }) => caption)?.caption ?? null;
 }
+
+/** Whether a scenario has a question or captions. */
+export const hasCaptions = ({ question, script = [] }: Scenario): boolean =>
+  Boolean(question) || script.some(({ caption }) => caption);

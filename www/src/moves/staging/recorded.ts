@@ -1,12 +1,13 @@
 import type { Run } from '../../engine/run.js';
+import type { Marker } from '../../model/index.js';
 import { type RecordedMove, readMoveNote } from '../../model/staging-move.js';
 
 /** The staging moves of the current branch. One that a fork has cut short is left out: its actions count singly. */
-export function stagingMoves(run: Run): RecordedMove[] {
+export function stagingMoves(run: Run, markers: readonly Marker[] = run.markers({ commits: false })): RecordedMove[] {
   const moves: RecordedMove[] = [];
   const exists = (id: number): boolean => id <= run.frame().header.servers;
   let begin: number | undefined;
-  for (const marker of run.markers({ commits: false })) {
+  for (const marker of markers) {
     const note = marker.event === 'acted' && readMoveNote(marker.data);
     if (!note) continue;
     const { move, result } = note;

@@ -145,7 +145,8 @@ function describeSnapshot(now: Situation): Sentence[] {
   const installed = now.since('snapshotInstalled').at(-1);
   if (receiver && installed?.step !== run.frame().header.step)
     return say('snapshot', words.sendsSnapshot(now.name(receiver), now.name(leader)));
-  return say('snapshot', installed && words.sentSnapshot(now.name(installed.server), now.name(installed.sender)));
+  if (!installed || now.freePlay?.live?.isOldNews(now, installed)) return [];
+  return say('snapshot', words.sentSnapshot(now.name(installed.server), now.name(installed.sender)));
 }
 
 export function describeCompaction(now: Situation): string {

@@ -51,7 +51,8 @@ export function describeMembership(now: Situation, { isBlocked = false } = {}): 
     learning.length > 0 && words.learning(now.names(learning), learning.length),
     waiting.length > 0 && !now.move.refused && words.noVoteYet(now.names(waiting), waiting.length),
   );
-  const needs = hasNewVoters && words.needs(network.tally(network.voters));
+  // Until there is a leader again, it is more important why there is none.
+  const needs = hasNewVoters && !(now.freePlay?.live && !network.leader) && words.needs(network.tally(network.voters));
   const lost = changes.length === 0 && now.freePlay?.describeLostChange(now);
   return [
     ...changes,

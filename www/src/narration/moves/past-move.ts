@@ -22,17 +22,14 @@ const OPTIONS: SituationOptions = {
 const nextActions = (count: number): string => `your next ${count === 1 ? 'action' : `${count} actions`}`;
 const nextActionsZh = (count: number): string => (count === 1 ? '你的下一个操作' : `你接下来的 ${count} 个操作`);
 
-/** `server` is given if the move has sent requests to two servers. */
 const en = {
-  answered: (count: number, server?: string) =>
-    `${server ? `${server} answered` : 'The answer came'} only after ${nextActions(count)}.`,
-  gaveUp: (count: number, server?: string) =>
-    `The client gave up${server ? ` on ${server}` : ''} after ${nextActions(count)}.`,
+  answered: (count: number) => `The answer came only after ${nextActions(count)}.`,
+  gaveUp: (count: number) => `The client gave up after ${nextActions(count)}.`,
 };
 
 const zh: typeof en = {
-  answered: (count, server) => z`${server ? `${server} 的` : ''}响应在${nextActionsZh(count)}之后才返回。`,
-  gaveUp: (count, server) => z`客户端在${nextActionsZh(count)}之后才放弃等待${server ? ` ${server}` : ''}。`,
+  answered: (count) => z`响应在${nextActionsZh(count)}之后才返回。`,
+  gaveUp: (count) => z`客户端在${nextActionsZh(count)}之后才放弃等待。`,
 };
 
 /**
@@ -50,12 +47,11 @@ export function narratePastMove(run: Run, move: UserMove, laterMoves: readonly U
 
 function describeLateAnswers(now: Situation, laterMoves: readonly UserMove[]): string[] {
   const strings = { en, zh }[now.language];
-  const requests = requestsOf(now, now.move);
-  return requests.flatMap(({ call, server }) => {
+  return requestsOf(now, now.move).flatMap(({ call }) => {
     const reply = now.replyTo(call);
     const count = reply ? laterMoves.filter(({ step }) => step < reply.step).length : 0;
     if (count === 0) return [];
     const describe = reply?.answer === 'unanswered' ? strings.gaveUp : strings.answered;
-    return describe(count, requests.length > 1 ? server && now.name(server) : undefined);
+    return describe(count);
   });
 }

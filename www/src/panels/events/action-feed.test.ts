@@ -39,7 +39,7 @@ test("the script's actions are not listed as the user's", async () => {
     { atMs: 1_200, do: restart(1) },
   ];
   const scenario = { version: 5, id: 'own', title: { en: 'Own' }, cluster: { servers: 3 }, script };
-  const run = await Cluster.load(JSON.stringify(scenario));
+  const run = await Cluster.fromScenario(JSON.stringify(scenario));
   run.advance(1_100);
   run.act(crash(2));
   run.advance(500);
@@ -165,11 +165,13 @@ describe('an outcome that came after a later action says so', () => {
       [
         "You cut off S1 and S2. The others wait for a heartbeat.",
         "You let the timer of S4 run out. S4 is the new leader. S2 still thinks it leads, but has no majority.",
-        "Write to both leaders. S2 answered only after your next action. x = 2 was never confirmed, and is overwritten. S4 confirmed x = 1.",
+        "Write x = 2: failed. The answer came only after your next 2 actions. x = 2 was never confirmed, and is overwritten.",
+        "Write x = 1: confirmed. It went to S4, the leader of term 2. Three of five servers have a copy.",
         "You healed the network. S2 steps down. x = 2 was never confirmed, and is overwritten.",
         "你隔离了 S1、S2。 其他节点还在等心跳。",
         "你让 S4 的选举定时器超时了。 S4 成为新的 Leader。S2 仍以为自己是 Leader，但凑不齐多数派。",
-        "向两个 Leader 写入。 S2 的响应在你的下一个操作之后才返回。x = 2 从未得到确认，已被覆盖。S4 确认了 x = 1。",
+        "写入 x = 2：失败。 响应在你接下来的 2 个操作之后才返回。x = 2 从未得到确认，已被覆盖。",
+        "写入 x = 1：已确认。 请求发给了任期 2 的 Leader S4。5 个节点中有 3 个保存了副本。",
         "你恢复了网络。 S2 退位。x = 2 从未得到确认，已被覆盖。",
       ]
     `);

@@ -1,0 +1,49 @@
+// Names a move that Undo or Rewind has taken back. The run stands just before it, so nothing is said of its result.
+
+import type { Run } from '../../engine/run.js';
+import type { Strings } from '../../i18n/index.js';
+import { namesIn } from '../../i18n/named.js';
+import { stagingLabels } from '../../i18n/staging.js';
+import type { Action, EventView } from '../../model/index.js';
+import { askedBy, readGoalNote } from '../../model/membership-request.js';
+import { readMoveNote } from '../../model/staging-move.js';
+import { z } from '../phrases/chinese.js';
+import { describeAction, describeCluster, type Narration } from './narrate.js';
+import { Situation } from './situation.js';
+
+const en = {
+  wrote: (entry: string) => `Just before you wrote ${entry}.`,
+  read: (key: string) => `Just before you read ${key}.`,
+  /** `sentence` begins with "You". */
+  did: (sentence: string) => `Just before y${sentence.slice(1)}`,
+  chose: (label: string) => `Just before you chose “${label}”.`,
+  other: (action: string) => `Just before this action: ${action}.`,
+};
+
+const zh: typeof en = {
+  wrote: (entry) => z`已回到写入 ${entry} 之前。`,
+  read: (key) => z`已回到读取 ${key} 之前。`,
+  did: (sentence) => `已回到这一操作之前：${sentence}`,
+  chose: (label) => `已回到“${label}”之前。`,
+  other: (action) => `已回到这一操作之前：${action}。`,
+};
+
+/** `action` is the first of the move. The other sentences describe the cluster as it is now. */
+export function narrateTakenBack(run: Run, action: Action, t: Strings): Narration {
+  const now = new Situation(run, { step: run.frame().header.step, actions: [] }, t);
+  return { ...describeCluster(run, t), move: nameMove(now, action, t) };
+}
+
+function nameMove(now: Situation, action: Action, t: Strings): string {
+  const words = { en, zh }[now.language];
+  const labels = stagingLabels(t);
+  if (action.type === 'clientWrite')
+    return words.wrote(t.isLabel(action.key, action.value) ? action.key : `${action.key} = ${action.value}`);
+  if (action.type === 'clientRead') return words.read(action.key);
+  const staging = readMoveNote(action);
+  if (staging) return words.chose(namesIn(labels.name(staging.move), t));
+  const goal = readGoalNote(action);
+  const sentence = goal === null ? labels.asked(goal) : describeAction(now, goal ? askedBy(goal) : action);
+  if (sentence) return words.did(sentence);
+  return words.other(t.happened({ kind: 'acted', server: null, data: action } as EventView));
+}
