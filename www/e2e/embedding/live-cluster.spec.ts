@@ -79,6 +79,7 @@ test('two live clusters affect neither each other nor the address', async () => 
   await first.locator('[data-do="write"]').click();
   await clickControl(first, '[data-do="addServer"]');
   await expect.poll(() => voters(first)).toEqual([1, 2, 3, 4, 5, 6]);
+  await expect.poll(() => first.locator('[part="title"]').textContent()).toBe('6 servers');
   await first.evaluate((node: RaftPlayground) => node.pause());
   await first.locator('.seek').press('ArrowLeft');
   await second.scrollIntoViewIfNeeded();
