@@ -1,4 +1,5 @@
 import figure from '../../panels/figure/figure.css?inline';
+import logDetails from '../../panels/logs/details.css?inline';
 import logs from '../../panels/logs/logs.css?inline';
 import postLogs from '../../panels/logs/post/post.css?inline';
 import ring from '../../panels/stage/ring.css?inline';
@@ -21,6 +22,7 @@ export const styles = ({ controls = '', panels = [''], layout = '', lessonLayout
       controls,
       ring,
       logs,
+      logDetails,
       postLogs,
       ...panels,
       fatal,

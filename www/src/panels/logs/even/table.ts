@@ -4,9 +4,9 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Strings } from '../../../i18n/index.js';
 import type { Cell, LogRow } from '../../../model/logs/log-cells.js';
 import type { Measure } from '../../../ui/graphics/measure.js';
-import { lastOf, lengthOf, type Span } from '../axis.js';
+import { lastOf, type Span } from '../axis.js';
 import { FONT_PX, textPx } from '../columns.js';
-import { cellOf, type Grid, indexesOf, serverHead } from '../grid.js';
+import { cellOf, type Grid, indexesOf, tableOf } from '../grid.js';
 import { drawBand } from './band.js';
 import { bandOf, type OverviewSource, scaleOf } from './overview.js';
 import { type LineCount, wrap } from './wrap.js';
@@ -60,9 +60,8 @@ export function drawOverview(
 }
 
 export function drawTable(table: EvenTable, plain: Grid): TemplateResult {
-  const { t, columnPx, older, newer } = table;
+  const { columnPx, older, newer } = table;
   const grid: Grid = { ...plain, linesOf: (row, cell, widthPx) => linesOf(table, row, cell, widthPx) };
-  const { state, axis, head, scale } = grid;
   const cellsOf = (row: LogRow, i: number) => {
     const cells = grid.cells[i] ?? [];
     // A snapshot that reaches into the window takes the overview's column too, so that it is one shape.
@@ -73,21 +72,8 @@ export function drawTable(table: EvenTable, plain: Grid): TemplateResult {
     });
     return html`${isJoined ? nothing : older?.cells[i]}${drawn}${newer?.cells[i]}`;
   };
-  return html`
-    <table role="grid" aria-label=${t.logs.label} aria-rowcount=${state.rows.length + 1} aria-colcount=${lengthOf(axis) + 1}>
-      <colgroup><col class="who" width=${Math.floor(head.px * scale)} />${Array.from({ length: axis.visible }, () => html`<col width=${Math.floor(columnPx * scale)} />`)}</colgroup>
-      <thead>
-        <tr aria-rowindex="1">
-          <th scope="col" class="who corner-cell" aria-colindex="1"><span class="visually-hidden">${t.logs.title}</span></th>
-          ${older?.heading}${indexesOf(grid)}${newer?.heading}
-        </tr>
-      </thead>
-      <tbody>${state.rows.map(
-        (row, i) =>
-          html`<tr aria-rowindex=${i + 2} class=${row.id === state.chosen ? 'chosen' : nothing}>${serverHead(grid, row)}${cellsOf(row, i)}</tr>`,
-      )}</tbody>
-    </table>
-  `;
+  const widths = Array<number>(grid.axis.visible).fill(columnPx);
+  return tableOf(grid, widths, html`${older?.heading}${indexesOf(grid)}${newer?.heading}`, cellsOf);
 }
 
 /** An entry has its full label, because signs such as `+S7` are misread. A snapshot always has the word for it. */

@@ -1,6 +1,6 @@
 // The logs of a figure in a post: keeps their layout, and lets the reader scroll to the columns that are out of view.
 
-import { html, nothing, render, type TemplateResult } from 'lit';
+import { html, nothing, render } from 'lit';
 import type { Run } from '../../../engine/run.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import { drawnServers, readMembership } from '../../../model/cluster/membership.js';
@@ -11,10 +11,10 @@ import { LogHistory } from '../../../ui/logs/log-history.js';
 import { logsKey } from '../../../ui/logs/read.js';
 import { contextAt, type StepContext } from '../../../ui/logs/step-context.js';
 import type { PanelContext, RunPanel } from '../../../ui/panel.js';
-import { dispatch } from '../../../ui/view.js';
 import { hasModifier, isComposing } from '../../../util/key-event.js';
 import { contains, isDense, type Span } from '../axis.js';
-import { indexOfCell, type Place, placeAfterKey } from '../keys.js';
+import { CellCursor, detailOf, type Place } from '../cursor.js';
+import { innerSize } from '../inner-size.js';
 import { fitLogs } from './fit.js';
 import { placeLegend } from './legend.js';
 import { needsAt } from './needs.js';
@@ -49,13 +49,17 @@ class PostLogs implements RunPanel {
   /** The first index, once the reader has chosen it. That lasts until the next caption, move or highlight. */
   #chosen: { first: number; at: unknown[] } | undefined;
   #moment: unknown[] = [];
-  #focus: Place | null = null;
-  #hover: Place | null = null;
-  #wantsFocus = false;
+  readonly #cursor: CellCursor;
   #showsLegend = false;
 
   constructor(context: PanelContext<CoreStrings>) {
     this.#context = context;
+    this.#cursor = new CellCursor(context.root, {
+      shown: () =>
+        this.#shown && { state: this.#shown.logs.state, span: this.#shown.span, first: this.#shown.layout.story.first },
+      onChange: this.#redraw,
+      onStep: (to) => this.#stepTo(to),
+    });
     context.root.classList.add('post-logs');
     this.#resize.observe(context.root, { box: 'border-box' });
     document.fonts.addEventListener('loadingdone', this.#remeasure);
@@ -96,14 +100,15 @@ class PostLogs implements RunPanel {
     this.#moment = [run, caption, store.moves?.count, highlight];
     if (this.#chosen && !isSame(this.#chosen.at, this.#moment)) this.#chosen = undefined;
     const first = this.#chosen?.first;
-    const inputs = [...this.#moment, key, since, history.update(), store.story, this.#size, first, this.#focus];
+    const { focus, held } = this.#cursor;
+    const inputs = [...this.#moment, key, since, history.update(), store.story, this.#size, first, focus];
     if (!this.#shown || !isSame(inputs, this.#shown.inputs)) {
       const ofStory = this.#layOut(run, context);
       const needs = needsAt(ofStory.story, run, history, context);
       const { end } = needs;
       let { layout, span } = fitLogs(ofStory, needs, store.moves?.count ? Infinity : frame.header.step, t);
       if (first !== undefined) span = windowFrom(layout, first, end);
-      else if (this.#focus && this.#hasFocus()) span = windowFor(layout, [this.#focus.index], span.first, end);
+      else if (held) span = windowFor(layout, [held.index], span.first, end);
       this.#shown = { inputs, layout, span, end, logs: logsAt(layout, run, history, context, span) };
       this.#draw();
     }
@@ -138,11 +143,20 @@ class PostLogs implements RunPanel {
   }
 
   #draw(): void {
+    this.#cursor.keepFocus(() => this.#render());
+  }
+
+  /** Draws after the present event, which a drawing may have caused. */
+  readonly #redraw = (): void => queueMicrotask(() => this.#draw());
+
+  #render(): void {
     if (!this.#shown) return;
     const { store, root, t } = this.#context;
     const { layout, logs, span, end } = this.#shown;
     const { rows, rowPx, legendLines, width, story } = layout;
-    const hadFocus = this.#hasFocus();
+    const cursor = this.#cursor;
+    const seen = cursor.hover ?? cursor.held;
+    const seenCells = logs.rows.find(({ row }) => row.id === seen?.server)?.cells.map(({ cell }) => cell);
     root.part.toggle('dense-logs', isDense(logs.state));
     root.style.setProperty('--rows', String(rows));
     const { items, more, isWhole } = placeLegend(logs.legend, layout, legendLines);
@@ -154,56 +168,29 @@ class PostLogs implements RunPanel {
     const highlightsCommit = reveals(store.state.highlight, 'commit');
     const travelPx = (firstUpTo(layout, end, end) - story.first) * SCROLL_PX;
     render(
-      html`<div .style=${`--log-row: ${rowPx}px; --row-gap: ${rowPx - cellPxOf(layout)}px; --legend: ${Math.min(legendLines, LEGEND_LINES) * LEGEND_LINE_PX}px`} @pointerleave=${this.#onPointer} @keydown=${this.#onKey} @click=${this.#onClick}>
+      html`<div .style=${`--log-row: ${rowPx}px; --row-gap: ${rowPx - cellPxOf(layout)}px; --legend: ${Math.min(legendLines, LEGEND_LINES) * LEGEND_LINE_PX}px`} @pointerleave=${cursor.onPointer} @keydown=${this.#onKey} @click=${this.#onClick}>
         <div class="log-scroller" @scroll=${this.#onScroll}>
           <div .style=${`inline-size: ${width + travelPx}px`}>
-            <div class="log-stage" .style=${`inline-size: ${width}px`} @pointermove=${this.#onPointer} @focusin=${this.#onFocus} @focusout=${() => queueMicrotask(() => this.#draw())}>
-              ${tableOf({ t, layout, logs, end, stop: this.#stop(), highlightsCommit, heading })}
+            <div class="log-stage" .style=${`inline-size: ${width}px`} @pointermove=${cursor.onPointer} @focusin=${cursor.onFocus} @focusout=${this.#redraw}>
+              ${tableOf({ t, layout, logs, end, stop: cursor.stop(logs.state, span), highlightsCommit, heading })}
             </div>
           </div>
         </div>
         <p class="log-legend">${items.map((item) => legendItem(item, at(item)))}${more && html`<span class="log-more" aria-hidden="true" title=${t.logs.postKey.show} .style=${at(more)} @mousedown=${(event: Event) => event.preventDefault()} @click=${toggle}>…</span>`}</p>
         ${!isWhole && this.#showsLegend ? html`<p class="whole-legend" @click=${toggle}>${logs.legend.map((item) => legendItem(item))}</p>` : nothing}
-        ${this.#detail(this.#hover ?? (hadFocus ? this.#focus : null))}
+        ${detailOf(t, logs.state, seen, seenCells)}
       </div>`,
       root,
     );
     const scroller = root.querySelector('.log-scroller') as Element;
     if (this.#firstAt(scroller) !== span.first) scroller.scrollLeft = (span.first - story.first) * SCROLL_PX;
-    // Drawing may have given the focused cell another index.
-    if (this.#wantsFocus || hadFocus)
-      root.querySelector<HTMLElement>('td[tabindex="0"]')?.focus({ preventScroll: true });
-    this.#wantsFocus = false;
   }
 
   #showLegend(isShown: boolean): void {
     if (isShown === this.#showsLegend) return;
     this.#showsLegend = isShown;
     if (isShown) this.#context.root.querySelector<HTMLElement>('button.log-heading')?.focus({ preventScroll: true });
-    queueMicrotask(() => this.#draw());
-  }
-
-  /** Everything about a cell, in words. */
-  #detail(at: Place | null): TemplateResult | typeof nothing {
-    const { t } = this.#context;
-    const logs = this.#shown?.logs;
-    const cells = logs?.rows.find(({ row }) => row.id === at?.server)?.cells;
-    const cell = at && cells?.find(({ cell }) => cell.first <= at.index && at.index <= cell.last)?.cell;
-    if (!logs || !cell) return nothing;
-    return html`<div class="log-detail"><p><b>${t.logs.place(at.server, cell.first, cell.last)}</b> ${t.logs.cell(cell, logs.state.reference)}</p></div>`;
-  }
-
-  /** Where the keyboard comes in: at the cell it was at, or at the end of the newest log. */
-  #stop(): Place {
-    const { rows = [], reference } = this.#shown?.logs.state ?? {};
-    const { first = 1, count = 1 } = this.#shown?.span ?? {};
-    const row = rows.find(({ id }) => id === (this.#focus?.server ?? reference?.id)) ?? rows[0];
-    const index = this.#focus?.index ?? row?.lastIndex ?? 1;
-    return { server: row?.id ?? 1, index: Math.max(first, Math.min(index, first + count - 1)) };
-  }
-
-  #hasFocus(): boolean {
-    return this.#context.root.querySelector('td:focus') !== null;
+    this.#redraw();
   }
 
   #firstAt(scroller: Element): number {
@@ -212,7 +199,7 @@ class PostLogs implements RunPanel {
 
   #moveTo(first: number): void {
     this.#chosen = { first, at: this.#moment };
-    this.#hover = null;
+    this.#cursor.hover = null;
     const { run } = this.#context.store;
     if (run) this.update(run);
   }
@@ -222,51 +209,28 @@ class PostLogs implements RunPanel {
     if (first !== this.#shown?.span.first) this.#moveTo(first);
   };
 
-  readonly #onKey = (event: KeyboardEvent): void => {
-    if (!this.#shown || isComposing(event) || hasModifier(event)) return;
-    if (event.key === 'Escape') this.#showLegend(false);
-    if (!(event.target instanceof HTMLTableCellElement)) return;
-    const { layout, logs, span, end } = this.#shown;
-    const { first } = layout.story;
-    const at = this.#stop();
-    const to = placeAfterKey(event, at, logs.state, { first, last: end + 1, visible: span.count });
-    if (to || event.key === 'Enter') event.preventDefault();
-    if (event.key === 'Enter') dispatch(this.#context.root, 'focus', { kind: 'entry', ...at });
-    if (!to) return;
-    const index = Math.max(first, Math.min(to.index, end));
-    this.#focus = { ...to, index };
-    this.#wantsFocus = true;
+  #stepTo(to: Place): void {
+    if (!this.#shown) return;
+    const { layout, span, end } = this.#shown;
+    const index = Math.max(layout.story.first, Math.min(to.index, end));
+    this.#cursor.moveTo({ ...to, index });
     this.#moveTo(contains(span, index) ? span.first : windowFor(layout, [index], span.first, end).first);
-  };
+  }
 
-  readonly #onFocus = ({ target }: Event): void => {
-    const at = indexOfCell(target);
-    const focus = this.#focus;
-    if (!at) return;
-    if (focus?.server !== at.server || focus.index < at.index || focus.index > at.last) this.#focus = at;
-    queueMicrotask(() => this.#draw());
-  };
-
-  readonly #onPointer = ({ type, target }: Event): void => {
-    const at = type === 'pointerleave' ? null : indexOfCell(target);
-    if (at?.server === this.#hover?.server && at?.index === this.#hover?.index) return;
-    this.#hover = at;
-    this.#draw();
+  readonly #onKey = (event: KeyboardEvent): void => {
+    if (event.key === 'Escape' && !isComposing(event) && !hasModifier(event)) this.#showLegend(false);
+    this.#cursor.onKey(event);
   };
 
   readonly #onClick = (event: Event): void => {
     const target = event.target as HTMLElement;
-    const { root } = this.#context;
     const { side } = target.dataset;
-    const who = target.closest<HTMLElement>('[data-who]')?.dataset.who;
-    const at = indexOfCell(target);
     // In a figure without controls, any other click toggles playback.
     if (side || target.closest('button.log-heading, .log-more, .whole-legend')) event.stopPropagation();
     if (side && this.#shown) {
       const { layout, span, end } = this.#shown;
       this.#moveTo(side === 'after' ? span.first + span.count : firstUpTo(layout, span.first - 1, end));
-    } else if (who) dispatch(root, 'select', { kind: 'server', id: Number(who) });
-    else if (at) dispatch(root, 'focus', { kind: 'entry', ...at });
+    } else this.#cursor.onClick(event);
   };
 }
 
@@ -274,12 +238,6 @@ const isSame = (a: readonly unknown[], b: readonly unknown[]): boolean => a.ever
 
 /** Undefined while it is not displayed. */
 function sizeOf(root: HTMLElement) {
-  const { paddingLeft, paddingRight, paddingTop, paddingBottom } = getComputedStyle(root);
-  const inner = (size: number, ...sides: string[]) =>
-    Math.floor(sides.reduce((rest, side) => rest - (Number.parseFloat(side) || 0), size));
-  const [width, height] = [
-    inner(root.clientWidth, paddingLeft, paddingRight),
-    inner(root.clientHeight, paddingTop, paddingBottom),
-  ];
-  return width > 0 ? { width, height, measure: measureInPost(root) } : undefined;
+  const size = innerSize(root);
+  return size.width > 0 ? { ...size, measure: measureInPost(root) } : undefined;
 }

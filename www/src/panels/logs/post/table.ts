@@ -6,7 +6,7 @@ import { termTint } from '../../../model/index.js';
 import { LETTER, roleLetter } from '../../../model/logs/log-cells.js';
 import { SAMPLES } from '../../../ui/log-keys.js';
 import { struckParts } from '../../../ui/logs/labels.js';
-import type { Place } from '../keys.js';
+import type { Place } from '../cursor.js';
 import { type LegendItem, STRUCK_SAMPLE } from './legend.js';
 import type { LogsLayout } from './plan.js';
 import { type CellText, type DrawnCell, type DrawnLogs, type DrawnRow, EDGE_SIGNS } from './step.js';

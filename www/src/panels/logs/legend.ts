@@ -1,0 +1,27 @@
+// The line below the logs that explains their looks. A post's is in `post/`.
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { KEYS, type Key, keyItem, keysOf, markItem, sampleTerm, TRACE_KEYS } from '../../ui/log-keys.js';
+import type { Grid } from './grid.js';
+import type { LogsLook } from './logs.js';
+
+/** Whether the legend gets a line even if the rows must shrink. */
+export const hasLegend = (grid: Grid, look: LogsLook): boolean =>
+  look.hasKeys || keysIn(grid, look).length + grid.marks.length > 0 || grid.state.safeIndex !== undefined;
+
+export function legendOf(grid: Grid, look: LogsLook, isDetailed: boolean): TemplateResult {
+  const { t, state, marks } = grid;
+  const cells = grid.cells.flat();
+  const items = [
+    state.safeIndex === undefined ? nothing : html`<span class="log-key">${t.logs.safe(state.safeIndex)}</span>`,
+    marks.map((mark) => markItem(mark, t)),
+    (isDetailed ? KEYS : keysIn(grid, look)).map((key) => keyItem(key, t, sampleTerm(key, cells))),
+  ];
+  return html`<p class="quiet log-legend">${items}</p>`;
+}
+
+/** Without the details, only what is on the screen is explained: in a lesson all of it, in a figure the traces. */
+function keysIn({ cells }: Grid, { hasKeys, compact }: LogsLook): Key[] {
+  const traces: string[] = compact ? Object.values(TRACE_KEYS) : [];
+  return keysOf(cells.flat()).filter((key) => hasKeys || traces.includes(key));
+}
