@@ -27,6 +27,25 @@ test("no view reads the host's attributes", () => {
   expect(matching(/\bhost\??\.(matches|closest|hasAttribute|getAttribute|dataset)\b/)).toEqual([]);
 });
 
+/** A call of `closest` for the frame of a surface or a layout, except to find another view in it. */
+const ASKS_PLACE =
+  /\.closest(<\w+>)?\(\s*(['"`])((?!\2).)*?(\.(full|figure|lesson|challenge|embedded|baseline|compared|view)(?![\w-])|\[data-layout\b)((?!\2).)*?\2\s*\)(?!\?\.querySelector)/;
+
+test.each([
+  ['root.closest(\'.full[data-layout="lab"]\') !== null', true],
+  ["!slot.closest<HTMLElement>('.figure:not(.lesson)')", true],
+  ["root.closest('[data-layout]')?.dataset.layout", true],
+  ["root.closest('.figure')?.querySelector('.ring')", false],
+  ["target.closest('.figure-title, [data-at]')", false],
+])('%s asks where it is: %s', (code, asks) => {
+  expect(ASKS_PLACE.test(code)).toBe(asks);
+});
+
+test('no view asks its ancestors which surface or layout it is in', () => {
+  // These ask about the box that they stand in: whether it has a fixed height, or holds one of two runs.
+  expect(matching(ASKS_PLACE)).toEqual(['panels/diagram/canvas.ts', 'panels/figure/status.ts', 'ui/wide-view.ts']);
+});
+
 test('no view names a surface', () => {
   expect(matching(/\bSURFACES\b/, sources)).toEqual([
     'element/shell/choose-surface.ts',

@@ -12,8 +12,8 @@ function layoutsFor(widthPx: number): string[] {
   return ['below', 'below tight', ...(widthPx >= NARROW ? ['', 'tight'] : []), 'below tight'];
 }
 
-/** Lays out the drawing in `slot` within the view that it shares. One that fits in no way scrolls. */
-export function fitDrawing(slot: HTMLElement): void {
+/** Lays out the drawing in `slot` within the view that it shares. One that fits in no way shrinks if it may, or else scrolls. */
+export function fitDrawing(slot: HTMLElement, mayShrink: boolean): void {
   const view = slot.parentElement;
   const card = slot.firstElementChild;
   const content = card?.firstElementChild;
@@ -24,8 +24,7 @@ export function fitDrawing(slot: HTMLElement): void {
     for (const name of CLASSES) slot.classList.toggle(name, layout.includes(name));
     if (fits()) return;
   }
-  // A figure in another page is also exported as a picture, which cannot scroll.
-  if (!slot.closest('.figure:not(.lesson)')) return;
+  if (!mayShrink) return;
   for (const zoom of ZOOMS) {
     content.style.zoom = String(zoom);
     if (fits()) return;

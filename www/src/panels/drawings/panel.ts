@@ -24,7 +24,7 @@ export function mount(
   { store, t, root, invalidate }: PanelContext<CoreStrings>,
   wrap: Wrap = (card) => card,
 ): RunPanel {
-  const { hasFullViews, hasInspector } = store.surface;
+  const { hasFullViews, hasInspector, shrinksDrawings } = store.surface;
   const context = { t, language: languageIn(t.tag), namesEntries: hasFullViews };
   /** `null`: it has not arrived. */
   const drawings = new Map<DrawingName, Drawing | null>();
@@ -97,7 +97,7 @@ export function mount(
     if (styles && root.isConnected) adopt(root, styles);
     render(shown ? wrap(card(shown), shown) : nothing, root);
     const text = shown?.text ?? '';
-    if (text !== fitted) fitDrawing(root);
+    if (text !== fitted) fitDrawing(root, shrinksDrawings);
     fitted = text;
   }
 

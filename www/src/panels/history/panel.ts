@@ -4,6 +4,7 @@ import type { HistoryFile } from '../../model/clients/history-file.js';
 import { staleReads } from '../../model/clients/stale-reads.js';
 import { endOf, type Story, startOf } from '../../model/figure/story.js';
 import type { OperationView } from '../../model/index.js';
+import { layoutOf } from '../../model/tabs.js';
 import { whileAlive } from '../../state/failure.js';
 import type { Notes, Resumable } from '../../state/panel-state.js';
 import { checkRecording, runCheck } from '../../state/queries/consistency-check.js';
@@ -126,7 +127,7 @@ class HistoryPanel implements RunPanel, Resumable {
     }
     if (this.#wasChecked) this.#checkRun(run);
     const { branch, step, timeMs, endTimeMs } = run.frame().header;
-    const { playing } = store.state;
+    const { playing, tab } = store.state;
     const story = surface.staysInStory ? store.story : null;
     const { markers } = store.summary;
     const { operations, ticks } = this.#feed.read(run);
@@ -139,6 +140,7 @@ class HistoryPanel implements RunPanel, Resumable {
         : { operations, ticks }),
       storySpan: story && spanOf(story, operations),
       stale: surface.marksStaleReads ? staleReads(operations, timeMs) : undefined,
+      isInLab: layoutOf(tab) === 'lab',
       timeMs,
       endTimeMs,
       playing,

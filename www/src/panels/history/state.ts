@@ -32,6 +32,8 @@ export interface HistoryState {
   /** Shown above the toolbar, and in it. */
   header?: TemplateResult;
   tools?: TemplateResult;
+  /** The application shows the Lab, where the chart has room for labels beside its bars. */
+  isInLab?: boolean;
   /** From a figure's start to its end. */
   storySpan?: Span | null;
   /** Set in a figure, which has no controls: the stale reads up to the present moment. */
