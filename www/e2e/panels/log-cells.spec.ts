@@ -68,6 +68,20 @@ test.each([
   await expect.poll(() => colourOf(`${legend} [data-key="committed"] .log-swatch`)).toBe(ofEntry);
 });
 
+test.each([
+  ['en', '1 term'],
+  ['zh', '1 任期'],
+])('in %s, the legend of a lesson ends with a key to the bold number', async (lang, text) => {
+  const page = await openFigure('servers 3\nelect S1\nwrite x = 1\n> Written.', { layout: 'lesson', lang });
+  const key = page.locator('.log-legend .log-key').last();
+  await expect.poll(() => key.textContent()).toBe(text);
+  const [line, box] = await Promise.all([page.locator('.log-legend').boundingBox(), key.boundingBox()]);
+  expect(box?.y, 'it is on the visible line').toBe(line?.y);
+
+  await page.locator('raft-playground').evaluate((figure) => figure.setAttribute('data-untaught', 'term'));
+  await expect.poll(() => key.isVisible()).toBe(false);
+});
+
 test('a name with a space stays whole in a configuration entry', async () => {
   const page = await openFigure('servers "Node 1" "Node 2" "Node 3"\nelect "Node 1"\nadd "Node 4"\n> Added.');
   await page.setViewportSize({ width: 1366, height: 660 });

@@ -1,6 +1,7 @@
 // The line below the logs that explains their looks. A post's is in `post/`.
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { termTint } from '../../model/index.js';
 import { KEYS, type Key, keyItem, keysOf, markItem, sampleTerm, TRACE_KEYS } from '../../ui/log-keys.js';
 import type { Grid } from './grid.js';
 import type { LogsLook } from './logs.js';
@@ -16,8 +17,17 @@ export function legendOf(grid: Grid, look: LogsLook, isDetailed: boolean): Templ
     state.safeIndex === undefined ? nothing : html`<span class="log-key">${t.logs.safe(state.safeIndex)}</span>`,
     marks.map((mark) => markItem(mark, t)),
     (isDetailed ? KEYS : keysIn(grid, look)).map((key) => keyItem(key, t, sampleTerm(key, cells))),
+    // It comes last, because a line that is full leaves out its last keys.
+    look.hasKeys ? termKey(grid) : nothing,
   ];
   return html`<p class="quiet log-legend">${items}</p>`;
+}
+
+/** Says that the bold number of an entry is its term. */
+function termKey({ t, cells }: Grid): TemplateResult | typeof nothing {
+  if (!cells.flat().some(({ kind }) => kind === 'entry')) return nothing;
+  const term = sampleTerm('committed', cells.flat());
+  return html`<span class="log-key" data-key="term"><b class="log-swatch ${termTint(term)}">${term}</b> ${t.logs.postKey.term}</span>`;
 }
 
 /** Without the details, only what is on the screen is explained: in a lesson all of it, in a figure the traces. */
