@@ -97,6 +97,15 @@ test('a playable figure shows the last commands of long logs, and where a shorte
   await expect.poll(() => page.locator('[data-at^="3:"] .log-note').allTextContents()).toEqual(['← ends at 11']);
 });
 
+test.each([
+  ['en', '← ends at 11'],
+  ['zh', '← 日志止于索引 11'],
+])('in %s, a row of a lesson that ends before the window says where', async (lang, note) => {
+  const page = await openFigure(LONG_LOGS, { layout: 'lesson', lang });
+  await expect.poll(() => page.locator('[data-at^="3:"] .log-note').allTextContents()).toEqual([note]);
+  await expect.poll(() => page.locator('.log-note').count()).toBe(1);
+});
+
 test('a figure that highlights an old entry shows the commands of its neighbours', async () => {
   const page = await openFigure(LONG_LOGS, { highlight: '#2' });
   const neighbours = ['no-op', 'x=1', 'x=2', 'x=3', 'x=4', 'x=5', 'x=6', 'x=7'];
