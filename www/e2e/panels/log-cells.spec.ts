@@ -82,6 +82,17 @@ test.each([
   await expect.poll(() => key.isVisible()).toBe(false);
 });
 
+test('on a phone, the key to the term takes the room that a longer key cannot use', async () => {
+  const { page } = await site.visit('learn/figure-8.html#step=3', PHONE);
+  const keysOnLine = () =>
+    page.locator('main > [layout="lesson"] .log-legend').evaluate((line) => {
+      const { bottom } = line.getBoundingClientRect();
+      const keys = [...line.querySelectorAll<HTMLElement>('.log-key')];
+      return keys.filter((key) => key.getBoundingClientRect().top < bottom).map(({ dataset }) => dataset.key);
+    });
+  await expect.poll(keysOnLine).toEqual(['committed', 'pending', 'commit', 'term']);
+});
+
 test('a name with a space stays whole in a configuration entry', async () => {
   const page = await openFigure('servers "Node 1" "Node 2" "Node 3"\nelect "Node 1"\nadd "Node 4"\n> Added.');
   await page.setViewportSize({ width: 1366, height: 660 });

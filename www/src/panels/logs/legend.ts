@@ -23,6 +23,15 @@ export function legendOf(grid: Grid, look: LogsLook, isDetailed: boolean): Templ
   return html`<p class="quiet log-legend">${items}</p>`;
 }
 
+/** Lets the short key to the term pass those that the line has no room for. */
+export function fitLegend(root: Element): void {
+  const keys = [...root.querySelectorAll<HTMLElement>('.log-legend > :not([data-key="term"])')];
+  for (const key of keys) key.classList.remove('left-out');
+  const shown = keys.filter(({ offsetHeight }) => offsetHeight > 0);
+  const lineEnd = (shown[0]?.offsetTop ?? 0) + (shown[0]?.offsetHeight ?? 0);
+  for (const key of shown.filter(({ offsetTop }) => offsetTop >= lineEnd)) key.classList.add('left-out');
+}
+
 /** Says that the bold number of an entry is its term. */
 function termKey({ t, cells }: Grid): TemplateResult | typeof nothing {
   if (!cells.flat().some(({ kind }) => kind === 'entry')) return nothing;
