@@ -52,7 +52,8 @@ export async function showPartition(page, url) {
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page.locator('.narration b').waitFor();
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  for (const answer of ['x = 2 → ?', 'x = 3 → OK']) await page.locator('.bubble', { hasText: answer }).waitFor();
+  for (const answer of [/x = 2\s*→ waiting/, /x = 3\s*→ OK/])
+    await page.locator('.bubble', { hasText: answer }).waitFor();
   await page.waitForLoadState('networkidle');
   await page.waitForTimeout(500);
 }

@@ -26,9 +26,9 @@ async function openElement(attributes: string, options = {}) {
 test.for([
   ['why-no-op.html#rule=off&step=2', 'Client b at S2: get x → failed'],
   ['normal-operation.html#step=4', 'Client a at S1: put x = 1 → OK'],
-  ['catch-up-first.html#rule=off&step=3', 'Client a at S1: put y = 1 → ?'],
+  ['catch-up-first.html#rule=off&step=3', 'Client a at S1: put y = 1 → waiting'],
   ['slow-follower.html#step=2', 'Client a at S1: put x = 1 → OK'],
-  ['zookeeper-sessions.html#step=3', 'Client one at S3: get x → ?'],
+  ['zookeeper-sessions.html#step=3', 'Client one at S3: get x → waiting'],
 ] as const)('at %s, the logs have the request, unless the cluster shows it', async ([path, line]) => {
   const { page, figure } = await openStep(path);
   const lines = () => figure.locator('.log-request:visible').allTextContents();

@@ -109,9 +109,10 @@ function faultsIn(element: Locator, moment: 'election' | 'work'): Promise<string
           `${word.name} is off the stage by ${Math.max(stage.top - word.top, word.bottom - stage.bottom).toFixed(1)} px`,
         );
     }
+    const word = navigator.language === 'zh-CN' ? '任期' : 'term';
     for (const { id, term } of cluster.frame().servers) {
       const shown = [...words, ...inside].flatMap(({ of, text }) => (of === id ? text : [])).join(' ');
-      for (const what of [`S${id}`, `T${term}`, ...(moment === 'work' ? ['x = new'] : [])])
+      for (const what of [`S${id}`, `${word} ${term}`, ...(moment === 'work' ? ['x = new'] : [])])
         if (!shown.includes(what)) faults.push(`S${id} does not show ${what}`);
       if (!groups[id - 1]?.querySelector('.word')?.textContent) faults.push(`S${id} does not show its role`);
     }

@@ -23,7 +23,7 @@ test.for([1, 2, 3, 4, 5])('split brain has the same result if S%i leads first', 
   await wait();
   await button('Write').click();
   await wait();
-  await expect.poll(bubble('A')).toContain('put x = 1 → OK');
+  await expect.poll(bubble('A')).toMatch(/put x = 1\s*→ OK/);
   await why.waitFor({ state: 'hidden' });
 
   await button('Partition').click();
@@ -37,12 +37,12 @@ test.for([1, 2, 3, 4, 5])('split brain has the same result if S%i leads first', 
   await why.waitFor();
   await button(`Write to S${newer}`).click();
   await wait();
-  await expect.poll(bubble('A')).toContain('put x = 2 → ?');
-  await expect.poll(bubble('C')).toContain('put x = 3 → OK');
+  await expect.poll(bubble('A')).toMatch(/put x = 2\s*→ waiting/);
+  await expect.poll(bubble('C')).toMatch(/put x = 3\s*→ OK/);
   await why.waitFor({ state: 'hidden' });
 
   await chooseAtOld('Read local state');
-  await expect.poll(bubble('B')).toContain('get x → 1 (stale)');
+  await expect.poll(bubble('B')).toMatch(/get x\s*→ 1 \(stale\)/);
 
   await button('Heal').click();
   for (let i = 0; i < 8; i++) await page.keyboard.press('j');
@@ -88,7 +88,8 @@ test('a write to the old leader leaves the confirmed one in view', async () => {
   await act((cluster) => void cluster.advance(100));
   await element.locator('[data-server="2"]').click();
   await element.getByRole('menuitem', { name: 'Write here' }).click();
-  for (const hasText of ['put x = 2 → ?', 'put x = 1 → OK']) await element.locator('.bubble', { hasText }).waitFor();
+  for (const hasText of [/put x = 2\s*→ waiting/, /put x = 1\s*→ OK/])
+    await element.locator('.bubble', { hasText }).waitFor();
 });
 
 test('Write and Read name the server that is chosen in the form', async () => {

@@ -25,17 +25,18 @@ import { findPartitionGroups, readData, withCommonQuality } from '../../ui/clust
 import { nameWidth } from '../../ui/graphics/names.js';
 import { entryText } from '../../ui/request-text.js';
 import { stageLabels } from '../baseline/labels.js';
-import { layOut, minimumSize, serverPosition } from './geometry/geometry.js';
+import { layOutInPost, minimumSize, serverPosition } from './geometry/geometry.js';
 import { layOutRoundRing } from './geometry/round-ring.js';
 import { between, distance } from './geometry/walls.js';
 import { hasLongName } from './labels/names.js';
 import { distanceTo, IMPORTANCE, overlap, placeLabels, type Size } from './labels/placement.js';
 import type { Measure } from './labels/spots.js';
+import { CLIENT_COUNT } from './marks/client-count.js';
 import { lossBox } from './marks/loss-mark.js';
 import { clearLosses } from './messages/clear-losses.js';
 import { countKey } from './messages/flights.js';
 import { Losses } from './messages/losses.js';
-import { buildScene, type SceneState, type StageScene } from './scene.js';
+import { buildScene, planOf, type SceneState, type StageScene } from './scene.js';
 import { NOTE, USUAL_KEYS } from './states.js';
 import { RING_STYLES } from './style.js';
 
@@ -85,7 +86,14 @@ function sceneIn(
   const size = { width: width as number, height: height as number };
   const geometry =
     before?.context.geometry ??
-    layOut({ ...size, groups: findPartitionGroups(state.frame), reserved, hasFooter: true, hasLongNames });
+    layOutInPost({
+      ...size,
+      groups: findPartitionGroups(state.frame),
+      reserved,
+      hasFooter: true,
+      hasLongNames,
+      keepsSeats: true,
+    });
   return buildScene(state, { geometry, t, measure, controls: [legendIn(geometry)], heal: null }, before);
 }
 
@@ -112,6 +120,7 @@ function problemsOf({ labels, placement, context, clients }: StageScene, state: 
   for (const { operation, server } of state.clients) {
     const [box] = placement.get(`client ${operation.client} ${server}`)?.spot ?? [];
     if (!box || server === null || !geometry.places.has(server)) continue;
+    if (box.lines?.[0]?.endsWith(context.t.cluster.cardAt('', context.t.serverName(server)))) continue;
     const own = serverPosition(geometry, server);
     const line = [0, 0.25, 0.5, 0.75].map((part) => between(box, own, part));
     for (const [id, other] of geometry.places)
@@ -353,3 +362,92 @@ test.each(SANDBOX_SIZES)(
     expect(playing.losses[0]?.at).toEqual(boxes[0]);
   },
 );
+
+const LONG_VALUE = 'a-value-that-is-much-longer-than-any-card-is-wide';
+const WAITING = ['ann', 'bob', 'a-client-with-a-long-name', 'dee', 'eve'];
+
+/** Nine servers in two sides. Five clients wait at the old leader, or else write without a pause. */
+async function crowdedCluster(seed: number, hasTraffic: boolean): Promise<Cluster> {
+  const cluster = await Cluster.create({ servers: 9, seed });
+  const leader = 1 + (seed % 9);
+  cluster.timeout(leader);
+  cluster.runUntil({ type: 'leader' });
+  cluster.act({ type: 'clientWrite', client: 'ann', key: 'x', value: seed % 2 ? LONG_VALUE : '1' });
+  cluster.advance(200);
+  const ids = Array.from({ length: 9 }, (_, i) => 1 + ((leader - 1 + i) % 9));
+  cluster.act({ type: 'partition', groups: [ids.slice(0, 3), ids.slice(3)] });
+  if (hasTraffic) cluster.runUntil({ type: 'term', server: ids[4] as number, term: 2 });
+  return cluster;
+}
+
+/** The terms that are nearer to another server than to their own. */
+const strayTerms = ({ servers, placement, context: { geometry } }: StageScene): string[] =>
+  servers.flatMap(({ server: { id }, tags: [term] }) => {
+    const [box] = placement.get(term?.key ?? '')?.spot ?? [];
+    if (!box) return `S${id} has no term`;
+    const own = distanceTo(box, serverPosition(geometry, id));
+    return [...geometry.places].flatMap(([other, at]) =>
+      distanceTo(box, at) < own ? `the term of S${id} is nearer to S${other}` : [],
+    );
+  });
+
+const countedIn = (scene: StageScene) => Number.parseInt(linesOf(scene, [{ key: CLIENT_COUNT }])[0] ?? '0', 10);
+
+test.each([1, 2, 3, 4, 5, 6])('seed %i: nine servers and five clients are uncovered, or counted', async (seed) => {
+  const hasTraffic = seed > 4;
+  using cluster = await crowdedCluster(seed, hasTraffic);
+  const layouts = [
+    ['full', { width: 743, height: 448 }],
+    ['full', { width: 374, height: 400 }],
+    ['lesson', { width: 360, height: 400 }],
+    ['lesson', { width: 800, height: 260 }],
+  ] as const;
+  const scenes = new Map<unknown, StageScene>();
+  const problems: string[] = [];
+  for (let round = 0; round < (hasTraffic ? 6 : 2); round++) {
+    if (hasTraffic || round === 0)
+      for (const [i, client] of WAITING.entries()) {
+        const server = 1 + ((seed + (hasTraffic ? 2 * i + round : 0)) % 9);
+        const value = seed % 2 ? `${i}-${LONG_VALUE}` : `${round}${i}`;
+        cluster.act({ type: 'clientWrite', client, key: 'x', value, server });
+      }
+    cluster.advance(hasTraffic ? 25 : 150);
+    const latest = new Map(cluster.history().map((operation) => [operation.client, operation]));
+    const waiting = [...latest.values()].filter(({ outcome }) => outcome === null).map(({ client }) => client);
+    if (!hasTraffic) expect(waiting).toHaveLength(WAITING.length);
+    for (const layout of layouts) {
+      const [name, size] = layout;
+      const isFreePlay = name === 'full';
+      const state = stateOf(cluster, [], { style: RING_STYLES[name], isFreePlay, playing: round > 0 });
+      const before = scenes.get(layout);
+      const plan = planOf(state, size, [], [], 0);
+      const geometry = before?.context.geometry ?? (isFreePlay ? layOutRoundRing : layOutInPost)(plan);
+      const surroundings = { geometry, t: seed % 3 ? en : zh, measure, controls: [legendIn(geometry)], heal: null };
+      const scene = buildScene(state, surroundings, before);
+      scenes.set(layout, scene);
+      const cards = scene.clients.filter(({ key }) => scene.placement.get(key)).length;
+      const clients = new Set([...waiting, ...state.clients.map(({ operation }) => operation.client)]).size;
+      const found = [...problemsOf(scene, state, IMPORTANCE.role), ...strayTerms(scene)];
+      if (cards + countedIn(scene) !== clients) found.push(`${cards} cards and ${countedIn(scene)} counted`);
+      problems.push(...found.map((problem) => `round ${round}, ${name} at ${size.width} px: ${problem}`));
+    }
+  }
+  expect(problems).toEqual([]);
+});
+
+test('only a post seats the servers by the sides of a partition', async () => {
+  using cluster = await Cluster.create({ servers: 5, seed: 1 });
+  const placesIn = (style: SceneState['style']) =>
+    layOutInPost(planOf(stateOf(cluster, [], { style }), { width: 600, height: 300 }, [], [], 0)).places;
+  const whole = placesIn(RING_STYLES.lesson);
+  cluster.act({
+    type: 'partition',
+    groups: [
+      [1, 3],
+      [2, 4, 5],
+    ],
+  });
+  expect(placesIn(RING_STYLES.lesson)).toEqual(whole);
+  expect(placesIn(RING_STYLES.full)).toEqual(whole);
+  expect(placesIn(RING_STYLES.post)).not.toEqual(whole);
+});

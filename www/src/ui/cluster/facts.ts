@@ -34,6 +34,8 @@ export interface StageData {
   states: ReadonlyMap<number, MachineState>;
   /** The client with the latest request first. */
   clients: readonly ClientFact[];
+  /** The number of waiting clients besides those. */
+  moreWaiting: number;
   /** By server id: the fraction of its snapshot that it has written. */
   written: ReadonlyMap<number, number>;
   /** The ids of the InstallSnapshot messages in flight that have no data. */
@@ -78,9 +80,13 @@ export function readData(
       return [id, { values, size: state.size }];
     }),
   );
+  const clients = latestRequests(run, operations, violations, named);
+  const latest = new Map(operations.map((operation) => [operation.client, operation]));
+  for (const { operation } of clients) latest.delete(operation.client);
   return {
     states,
-    clients: latestRequests(run, operations, violations, named),
+    clients,
+    moreWaiting: [...latest.values()].filter(({ outcome }) => outcome === null).length,
     written: snapshotsWritten(run),
     emptyChunks: emptyChunksIn(run),
   };

@@ -49,7 +49,7 @@ export const stageControls = {
   asUsual: 'As usual',
 
   legendNote:
-    'T2 is the term. The arc around a server is its timer. A dotted line leads from a client to its server. A message with a red, dashed outline is on a cut link. It is lost only if the link is still cut when it arrives.',
+    'The arc around a server is its timer. A card shows a client’s latest request, and a dotted line leads to its server. With ten or more servers, T2 means term 2. A message with a red, dashed outline is on a cut link. It is lost only if the link is still cut when it arrives.',
   logsNote:
     'An entry shows its term and its command. Each term has a colour. A server knows of commits only up to its bar.',
   quorums: 'Quorums',

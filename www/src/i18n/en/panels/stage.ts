@@ -53,6 +53,7 @@ export const cluster = {
   ],
 
   cardAt: (client: string, server: string): string => `${client} at ${server}`,
+  clientsNotShown: (count: number): string => `${count} ${count === 1 ? 'client' : 'clients'} not shown`,
   clientLabel: (name: string, server: number | null, request: string): string =>
     `Client ${name}${server === null ? '' : ` at S${server}`}: ${request}`,
   answer: {

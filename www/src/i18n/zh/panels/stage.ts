@@ -43,6 +43,7 @@ export const cluster: typeof english = {
   ],
 
   cardAt: (client, server) => `${client} 访问 ${server}`,
+  clientsNotShown: (count) => `${count} 个客户端未显示`,
   clientLabel: (name, server, request) => `客户端 ${name}${server === null ? '' : `，访问 S${server}`}：${request}`,
   answer: {
     ok: '成功',

@@ -1,5 +1,6 @@
 // The sides of a partition as islands. Each server lies on a disc, and an island's edge runs around its discs like a belt.
 
+import { outward } from '../labels/spots.js';
 import { clamp, type Geometry, lineHeight, type Point, serverPosition } from './geometry.js';
 import { between, distance } from './walls.js';
 
@@ -15,6 +16,8 @@ const STEP = 3;
 /** The gap between two islands is as wide as there is room for, within these limits. */
 const MIN_GAP = 8;
 const MAX_GAP = 32;
+/** An island reaches this much further out beside a server, to hold its term. */
+const TERM_ROOM = 34;
 const TURN = 2 * Math.PI;
 
 /** Returns one island for each side, or none unless each holds exactly the servers of its side. */
@@ -31,13 +34,29 @@ export function layOutIslands(geometry: Geometry): Island[] {
       side.map(({ x, y, above }) => ({ x, y: y + (above ? -shift : shift), radius: reach + padding })),
     );
     if (discs.flat().some(({ x, y }) => Math.min(x, y, width - x, height - y) < reach + padding)) continue;
-    const islands = surround(discs);
-    const isExact = (island: Island, i: number) =>
+    const isExact = (island: Island, i: number, islands: Island[]) =>
       sides.every((side, j) => side.every((server) => (i === j ? -1 : 1) * clearance(island, server) > radius)) &&
       islands.every((other) => other === island || !other.some((point) => contains(island, point)));
-    if (islands.length > 0 && islands.every(isExact)) return islands;
+    for (const form of [withTerms(discs, geometry), discs]) {
+      const islands = surround(form);
+      if (islands.length > 0 && islands.every(isExact)) return islands;
+    }
   }
   return [];
+}
+
+/** Adds a second disc where each server has its term, as far as the stage and the other sides leave room. */
+function withTerms(sides: Disc[][], geometry: Geometry): Disc[][] {
+  return sides.map((side) => {
+    const others = sides.filter((other) => other !== side).flat();
+    const added = side.flatMap((disc) => {
+      const x = clamp(disc.x + outward(disc, geometry) * TERM_ROOM, disc.radius + 1, geometry.width - disc.radius - 1);
+      const second = { ...disc, x };
+      const isClear = others.every((other) => distance(second, other) > second.radius + other.radius + MIN_GAP);
+      return isClear && Math.abs(x - disc.x) > STEP ? second : [];
+    });
+    return [...side, ...added];
+  });
 }
 
 /** The distance from a point to an island's edge. It is negative on the island. */

@@ -31,7 +31,7 @@ export function uncoverCards(
   controls: readonly Box[],
 ): Placement {
   const isCovered = (box: Box) => flights.some((flight) => overlap(box, flight));
-  const covered = clients.filter(({ key, alternatives }) => alternatives && placement.get(key)?.spot.some(isCovered));
+  const covered = clients.filter(({ key }) => placement.get(key)?.spot.some(isCovered));
   if (covered.length === 0) return placement;
 
   const placed = new Map(placement);
