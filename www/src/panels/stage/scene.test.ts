@@ -27,7 +27,6 @@ import { entryText } from '../../ui/request-text.js';
 import { stageLabels } from '../baseline/labels.js';
 import { layOutInPost, minimumSize, serverPosition } from './geometry/geometry.js';
 import { layOutRoundRing } from './geometry/round-ring.js';
-import { between, distance } from './geometry/walls.js';
 import { hasLongName } from './labels/names.js';
 import { distanceTo, IMPORTANCE, overlap, placeLabels, type Size } from './labels/placement.js';
 import type { Measure } from './labels/spots.js';
@@ -122,10 +121,8 @@ function problemsOf({ labels, placement, context, clients }: StageScene, state: 
     if (!box || server === null || !geometry.places.has(server)) continue;
     if (box.lines?.[0]?.endsWith(context.t.cluster.cardAt('', context.t.serverName(server)))) continue;
     const own = serverPosition(geometry, server);
-    const line = [0, 0.25, 0.5, 0.75].map((part) => between(box, own, part));
     for (const [id, other] of geometry.places)
-      if (line.some((point) => distance(point, other) < distance(point, own)))
-        problems.push(`the client of S${server} is nearer to S${id}`);
+      if (distanceTo(box, other) < distanceTo(box, own)) problems.push(`the client of S${server} is nearer to S${id}`);
   }
   const hasClient = clients.length === 0 || clients.some(({ key }) => placement.get(key));
   if (needed <= IMPORTANCE.term && !hasClient) problems.push('no client is shown');
