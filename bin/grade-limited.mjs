@@ -16,7 +16,7 @@ import { run } from './grade-run.mjs';
 /** @typedef {{ code: Code } | { error: string }} End Why the thread has ended. An `error` is not the learner's. */
 /** @typedef {Update | { stream: 'stdout' | 'stderr', text: string }} Line */
 
-// docs/build.md states these.
+// docs/course/build.md states these.
 export const MAX_HEAP_MB = 512;
 export const MAX_PROCESS_MB = 1_024;
 /** The pipe on which the thread writes each `Line` as JSON. */

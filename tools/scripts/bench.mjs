@@ -1,4 +1,4 @@
-// npm run bench: every number of docs/benchmarks.md, on one machine, in one run.
+// npm run bench: every number of docs/reference/benchmarks.md, on one machine, in one run.
 
 import { cpus } from 'node:os';
 import { at } from './build/paths.mjs';

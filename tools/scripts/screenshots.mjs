@@ -72,8 +72,8 @@ main(async () => {
   await ensureBrowser('chromium');
   await step('pictures', async (note) => {
     mkdirSync(OUT, { recursive: true });
-    drawBlock(blocksOf('docs/first-figure.md')[0], 'failover-light', '--caption', '2');
-    const [figure8 = '', ending = ''] = blocksOf('docs/pictures.md');
+    drawBlock(blocksOf('docs/guide/first-figure.md')[0], 'failover-light', '--caption', '2');
+    const [figure8 = '', ending = ''] = blocksOf('docs/reference/pictures.md');
     drawBlock(figure8, 'figure-8', '--panels');
     drawBlock(figure8.split('isolate S1')[0] + ending.replace('```raft', 'start 3'), 'figure-8-e', '--panels');
     const site = await serveSite({ port: 0 });

@@ -147,7 +147,7 @@ test('--dwarf serves its engine from its own folder, once it is built', async ()
   expect(await (await ask('raft_debug.js')).text()).toBe('dist');
 });
 
-test.each(['README.md', 'docs/element.md'])('%s names the browsers that the build is for', (path) => {
+test.each(['README.md', 'docs/reference/element.md'])('%s names the browsers that the build is for', (path) => {
   const { Chrome, Firefox, Safari } = SUPPORTED_BROWSERS;
   expect(read(path)).toContain(`Chrome ${Chrome}, Firefox ${Firefox} or Safari ${Safari}`);
 });

@@ -1,5 +1,5 @@
 // A list of the user's work in localStorage, with one key for each item. That storage is synchronous, so a change is stored
-// before the page can be left. This is stored data: see docs/compatibility.md.
+// before the page can be left. This is stored data: see docs/reference/compatibility.md.
 
 import { randomId } from '../src/util/random-id.js';
 

@@ -90,7 +90,7 @@ test('Figure 8 has the size that the manual names', async () => {
   const figure = '<raft-playground scenario="figure-8" show="ring logs caption"></raft-playground>';
   await write({ 'my-blog/index.html': HEAD + figure });
   const size = /(\d+) kB with its figures/.exec(await bake('my-blog'))?.[1];
-  const named = /^\| `figure-8` \|.* (\d+) \|$/m.exec(await readFile(at('docs/benchmarks.md'), 'utf8'))?.[1];
+  const named = /^\| `figure-8` \|.* (\d+) \|$/m.exec(await readFile(at('docs/reference/benchmarks.md'), 'utf8'))?.[1];
   expect(Math.abs(Number(size) - Number(named))).toBeLessThanOrEqual(2);
   expect(Number(size)).toBeLessThanOrEqual(157);
 });

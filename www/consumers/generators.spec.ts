@@ -1,4 +1,4 @@
-// Real site generators, set up with the code blocks of docs/generators.md.
+// Real site generators, set up with the code blocks of docs/reference/generators.md.
 
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -13,7 +13,7 @@ import { need, titled, withMkDocs, write } from './support/generator-setup.js';
 import { expectPostToPlay } from './support/posts.js';
 import { Project } from './support/project.js';
 
-const DOC = 'docs/generators.md';
+const DOC = 'docs/reference/generators.md';
 const LINES = (await readFile(at(DOC), 'utf8')).split('\n');
 
 /** The code blocks under a heading. */

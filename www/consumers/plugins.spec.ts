@@ -1,4 +1,4 @@
-// The Markdown plugins in real site generators, each set up with the files that docs/generators.md gives.
+// The Markdown plugins in real site generators, each set up with the files that docs/reference/generators.md gives.
 
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -76,10 +76,10 @@ async function write(project: Project, file: string, text: string): Promise<void
 
 /** Writes the code blocks of the docs whose first lines name these files. */
 async function addRecipe(project: Project, ...files: string[]): Promise<void> {
-  const blocks = blocksOf('docs/generators.md').map(({ code }) => code.split('\n'));
+  const blocks = blocksOf('docs/reference/generators.md').map(({ code }) => code.split('\n'));
   for (const file of files) {
     const lines = blocks.find(([first]) => first === `// ${file}` || first === `<!-- ${file} -->`);
-    if (!lines) throw new Error(`docs/generators.md has no block for ${file}`);
+    if (!lines) throw new Error(`docs/reference/generators.md has no block for ${file}`);
     await write(project, file, lines.slice(1).join('\n'));
   }
 }

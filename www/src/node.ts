@@ -1,4 +1,4 @@
-// `raft-playground/node`: one Raft node for the caller's own clock, transport and storage. See docs/node.md.
+// `raft-playground/node`: one Raft node for the caller's own clock, transport and storage. See docs/reference/node.md.
 
 export { RaftError } from './engine/error.js';
 export { type ErrorCode, type ErrorDetails, isRaftError } from './engine/node/error-codes.js';

@@ -30,7 +30,7 @@ test.for<[string[], string[]]>([
   [['www/app/embed-builder/film/timing.ts'], ['e2e/embed-builder/', 'e2e/storage/recent-posts']],
   [['www/e2e/lab/chaos.spec.ts'], ['e2e/lab/chaos.spec.ts']],
   [['www/e2e/lab/chaos.spec.ts', 'www/src/panels/lab/chaos/panel.ts', 'www/src/panels/history/axis.ts'], ['e2e/lab/']],
-  [['www/src/moves/moves.test.ts', 'raft-core/src/log.rs', 'docs/tests.md'], []],
+  [['www/src/moves/moves.test.ts', 'raft-core/src/log.rs', 'docs/contributing/tests.md'], []],
 ])('a change in %j names %j', ([files, paths]) => {
   expect(browserTestsOf(files)).toEqual(paths);
 });

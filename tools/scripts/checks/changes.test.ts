@@ -13,7 +13,7 @@ test('a change in TypeScript needs no Rust check', () => {
 test.each([
   ['raft-core/src/log.rs', true, /engine\.test/],
   ['Cargo.lock', true, /engine\.test/],
-  ['docs/bake.md', false, /docs\.test/],
+  ['docs/reference/bake.md', false, /docs\.test/],
 ])('a change in %s runs tests that do not import it', (file, rust, pattern) => {
   const plan = planChecks([file]);
   expect(plan).toMatchObject({ rust, types: rust, tested: expect.arrayContaining([expect.stringMatching(pattern)]) });

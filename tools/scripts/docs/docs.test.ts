@@ -1,4 +1,4 @@
-// The links of the Markdown files lead somewhere, and the examples of README.md and docs/ run. docs/writing-docs.md has the rules.
+// The links of the Markdown files lead somewhere, and the examples of README.md and docs/ run. docs/contributing/writing-docs.md has the rules.
 
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -23,7 +23,7 @@ import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from './source.m
 
 const MARK_AS_NOT_RUN = 'If this example cannot run in a test, put <!-- not run: REASON --> on the line before it.';
 
-const READMES = ['README.md', 'docs/README.zh.md'];
+const READMES = ['README.md', 'docs/guide/README.zh.md'];
 
 const blocksIn = (...languages: string[]) =>
   EXAMPLE_FILES.flatMap(blocksOf).filter(({ language }) => languages.includes(language));
@@ -80,8 +80,8 @@ test('no page has an invisible anchor, since the table of moved headings replace
 test('the code that the guides to debugging name is in replication.rs', () => {
   const read = (file: string) => readFileSync(at(file), 'utf8');
   const source = read('raft-core/src/node/replication.rs');
-  const [, section = ''] = /## Change a line and see it\n(.*?)\n## /s.exec(read('docs/devtools.md')) ?? [];
-  for (const guide of ['docs/devtools.md', 'docs/README.zh.md'])
+  const [, section = ''] = /## Change a line and see it\n(.*?)\n## /s.exec(read('docs/guide/devtools.md')) ?? [];
+  for (const guide of ['docs/guide/devtools.md', 'docs/guide/README.zh.md'])
     expect(read(guide)).toContain('`fn handle_append_entries`');
   expect(source).toContain('fn handle_append_entries(');
   const [body] = /fn maybe_commit\(.*?\n {4}\}/s.exec(source) ?? [];
@@ -90,9 +90,9 @@ test('the code that the guides to debugging name is in replication.rs', () => {
 });
 
 test('a raft block that does not run gets no figure', () => {
-  const blocks = blocksOf('docs/pictures.md').filter(({ language }) => language === 'raft');
+  const blocks = blocksOf('docs/reference/pictures.md').filter(({ language }) => language === 'raft');
   expect(blocks.map(({ runs }) => runs)).toEqual([true, false]);
-  expect(htmlOf('docs/pictures.md').match(/<raft-playground /g)).toHaveLength(1);
+  expect(htmlOf('docs/reference/pictures.md').match(/<raft-playground /g)).toHaveLength(1);
 });
 
 test('the README has at most 150 lines', () => {
@@ -109,7 +109,7 @@ test.each(READMES)('the example of %s adds a voter that catches up from a snapsh
   cluster.dispose();
 });
 
-test.each([...READMES, 'docs/install.md'])('%s names the versions of Rust and Node', (file) => {
+test.each([...READMES, 'docs/guide/install.md'])('%s names the versions of Rust and Node', (file) => {
   const nodes = JSON.parse(readFileSync(at('package.json'), 'utf8')).devEngines.runtime.version.match(/\d+\.\d+/g);
   for (const version of [`Rust ${RUST_VERSION}`, ...nodes]) expect(readFileSync(at(file), 'utf8')).toContain(version);
 });
@@ -128,15 +128,15 @@ test('every page is in a group, and the Chinese pages have their own', () => {
 });
 
 test.for([
-  ['docs/blogs.md', 'en'],
-  ['docs/blogs.zh.md', 'zh'],
+  ['docs/guide/blogs.md', 'en'],
+  ['docs/guide/blogs.zh.md', 'zh'],
 ] as const)('%s has the steps of the Embed page; `-u` rewrites them', async ([file, language]) => {
   const [written, marker] = readFileSync(at(file), 'utf8').split(/^(<!-- The rest is generated.*-->)$/m);
   expect(marker).toBeDefined();
   await expect(`${written}${marker}\n\n${await blogsReference(language)}\n`).toMatchFileSnapshot(at(file));
 });
 
-test.each(['README.md', 'docs/rules.md'])('%s gives the number of switches', (file) => {
+test.each(['README.md', 'docs/reference/rules.md'])('%s gives the number of switches', (file) => {
   const { $defs } = JSON.parse(readFileSync(at('schemas/scenario.schema.json'), 'utf8'));
   const rules = $defs.RuleName.enum.filter((name: string) => !name.includes('-'));
   expect(readFileSync(at(file), 'utf8')).toContain(`${rules.length} switches`);
@@ -214,7 +214,7 @@ describe('scenarios and data', () => {
 test.each(['trace-json', 'shiviz', 'mermaid', 'chrome-trace', 'history-jsonl', 'tla'] as const)(
   'the sample of the export %s has lines of the real one',
   async (format) => {
-    const page = readFileSync(at('docs/exports.md'), 'utf8');
+    const page = readFileSync(at('docs/reference/exports.md'), 'utf8');
     const [, sample = ''] = /```\w*\n(.*?)```/s.exec(page.slice(page.indexOf(`## \`${format}\``))) ?? [];
     const cluster = await openCluster({ scenario: 'split-brain' });
     cluster.runScript();

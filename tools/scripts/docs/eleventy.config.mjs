@@ -1,4 +1,4 @@
-// Eleventy builds the manual into dist/docs/. docs/writing-docs.md describes the conventions.
+// Eleventy builds the manual into dist/docs/. docs/contributing/writing-docs.md describes the conventions.
 
 import { appendFileSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';

@@ -11,7 +11,7 @@ import { linkTo } from './pages.mjs';
 
 const FIGURE = { show: 'ring logs caption', rest: '' };
 /** Its readers choose a story by its figure, so each figure comes before its source. */
-const GALLERY = 'docs/gallery.md';
+const GALLERY = 'docs/guide/gallery.md';
 
 hljs.registerLanguage('raft', () => ({
   contains: [

@@ -9,7 +9,7 @@ import { createMarkdown } from './markdown.mjs';
  * @typedef {object} Block
  * @property {string} language
  * @property {string} code
- * @property {string} where The file and the line: `docs/cli.md:12`.
+ * @property {string} where The file and the line: `docs/reference/cli.md:12`.
  * @property {boolean} runs `false` after a `<!-- not run: REASON -->` line.
  */
 

@@ -1,4 +1,4 @@
-// The picture of docs/devtools.md: Chrome's developer tools, paused where a vote is refused.
+// The picture of docs/guide/devtools.md: Chrome's developer tools, paused where a vote is refused.
 //
 // Chromium serves its DevTools front end on its debugging port. A second tab opens it and uses it by keyboard.
 

@@ -7,7 +7,7 @@ import { showPartition } from './social-image.mjs';
 /** @typedef {import('playwright-core').Page} Page */
 
 /**
- * The parts of the Sandbox in the order of the key in docs/site.md, and where each number stands in its part, as fractions.
+ * The parts of the Sandbox in the order of the key in docs/guide/site.md, and where each number stands in its part, as fractions.
  *
  * @type {[selector: string, x: number, y: number][]}
  */

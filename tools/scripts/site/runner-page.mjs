@@ -1,4 +1,4 @@
-// runner.html, in which the Build page runs the learner's code, and the script of its worker. docs/grader.md says why.
+// runner.html, in which the Build page runs the learner's code, and the script of its worker. docs/contributing/grader.md says why.
 
 import { createHash } from 'node:crypto';
 import { at } from '../build/paths.mjs';

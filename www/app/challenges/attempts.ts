@@ -1,4 +1,4 @@
-// The unfinished attempts at challenges. This is stored data: see docs/compatibility.md.
+// The unfinished attempts at challenges. This is stored data: see docs/reference/compatibility.md.
 
 import { StoredList } from '../stored-list.js';
 

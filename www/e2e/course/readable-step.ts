@@ -1,5 +1,5 @@
 // Checks that what a step needs is on the screen. It reads the highlights as the lesson's file has them, by the tables of
-// docs/highlights.md, and shares no code with the page's choice of the main view.
+// docs/reference/highlights.md, and shares no code with the page's choice of the main view.
 
 export interface Needs {
   /** The step's text, or what takes its place, which must be whole. The first match that is displayed counts. */

@@ -282,7 +282,7 @@ test('load opens a scenario without a title, and prints why another one fails', 
 test("the Chinese README's blocks stop in handle_append_entries with its arguments, and a logpoint prints", {
   tags: 'chromium',
 }, async () => {
-  const blocks = blocksOf('docs/README.zh.md');
+  const blocks = blocksOf('docs/guide/README.zh.md');
   const first = blocks.findIndex(({ code }) => code.includes('debugRun'));
   const { page, problems, pauses, pauseAfter, evaluate, scope, resume, breakAt } =
     await openWithDebugger('#servers=3&seed=4');
@@ -323,7 +323,7 @@ test("the manual's first example runs on the object of debug(), and the element'
   const { page, problems } = await open('#servers=3&seed=4');
   const warnings: string[] = [];
   page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()));
-  const [example] = blocksOf('docs/devtools.md');
+  const [example] = blocksOf('docs/guide/devtools.md');
   await page.evaluate(`raft.debug().then((raft) => {${example?.code}\n})`);
   await page.locator('[part~="node"].leader').waitFor();
   const states = await page.evaluate(async () => {

@@ -8,8 +8,8 @@ import { attachDebugger, mappedRanges } from './debugger.js';
 
 const site = useSite();
 const tags = 'chromium';
-const GUIDE = 'docs/devtools.md';
-const REFERENCE = 'docs/devtools-reference.md';
+const GUIDE = 'docs/guide/devtools.md';
+const REFERENCE = 'docs/reference/devtools-reference.md';
 
 async function open(address: string) {
   const { page } = await site.visit(address, { reducedMotion: 'reduce' });

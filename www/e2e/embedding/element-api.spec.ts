@@ -1,4 +1,4 @@
-// The public interface of both elements (docs/element.md). Pages in the wild rely on every name here.
+// The public interface of both elements (docs/reference/element.md). Pages in the wild rely on every name here.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -10,7 +10,7 @@ import { clickControl, drawn, position, ready } from '../support/element.js';
 import { useSite, type Visit, type VisitOptions } from '../support/harness.js';
 
 const site = useSite();
-const GUIDE = readFileSync(new URL('../../../docs/embedding.md', import.meta.url), 'utf8');
+const GUIDE = readFileSync(new URL('../../../docs/guide/embedding.md', import.meta.url), 'utf8');
 const TEXT = /## Embed a live cluster[^`]+```raft\n([^`]+)```/.exec(GUIDE)?.[1] ?? '';
 const LONG_TEXT = '<hr size="3000">';
 const ADDRESS = 'post.html?page=2#comments';

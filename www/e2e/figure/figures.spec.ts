@@ -1,4 +1,4 @@
-// Figures: each attribute of docs/embedding.md, on a page of another author.
+// Figures: each attribute of docs/guide/embedding.md, on a page of another author.
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';

@@ -115,7 +115,7 @@ test('one that was loaded is there again after a reload', async () => {
 });
 
 test('a figure plays the example of the manual from `src` to its end, and then one from `load()`', async () => {
-  const manual = readFileSync(new URL('../../../docs/recorded-runs.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../../docs/reference/recorded-runs.md', import.meta.url), 'utf8');
   const { page, problems } = await site.visit('host-page.html');
   await page.route('**/run.json', (route) => route.fulfill({ body: /```json\n(.*?)```/s.exec(manual)?.[1] ?? '' }));
   await page.evaluate(() => {

@@ -62,7 +62,7 @@ test('the Embed page names the header that its HTML needs on another origin', as
   const { page } = await site.visit('embed-builder.html');
   await page.locator('label', { has: page.locator('[name="tab"][value="code"]') }).click();
   await page.getByText(/Access-Control-Allow-Origin header; otherwise use the iframe/).waitFor();
-  expect(readFileSync(at('docs/hosting.md'), 'utf8').replace(/\s+/g, ' ')).toMatch(
+  expect(readFileSync(at('docs/guide/hosting.md'), 'utf8').replace(/\s+/g, ' ')).toMatch(
     /must send `Access-Control-Allow-Origin`.{0,300}use \[an iframe/,
   );
 });

@@ -1,4 +1,4 @@
-// Add server, Change voters and Stop each record one note. Its text is stored data: see docs/compatibility.md.
+// Add server, Change voters and Stop each record one note. Its text is stored data: see docs/reference/compatibility.md.
 
 import type { Action } from './index.js';
 import { NOTE_PREFIX } from './move-notes.js';

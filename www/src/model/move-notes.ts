@@ -1,4 +1,4 @@
-// Two notes bracket the actions of a staging move. Their texts are stored data: see docs/compatibility.md.
+// Two notes bracket the actions of a staging move. Their texts are stored data: see docs/reference/compatibility.md.
 
 import type { Action, Marker } from './index.js';
 

@@ -101,7 +101,7 @@ const SOURCES: [what: string, paths: string[], filter: Filter][] = [
 ];
 
 /** This page lists the released names beside the standard ones. */
-const GLOSSARY = 'docs/compatibility.md';
+const GLOSSARY = 'docs/reference/compatibility.md';
 
 /** The words of a line in lowercase, with a space on both sides of each. Identifiers are split into their words. */
 function words(line: string): string {

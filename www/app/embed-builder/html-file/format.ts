@@ -1,4 +1,4 @@
-// What lets the Embed page reopen a figure's HTML file. This is stored data: see docs/compatibility.md.
+// What lets the Embed page reopen a figure's HTML file. This is stored data: see docs/reference/compatibility.md.
 
 import { readText } from '../../../src/util/decode.js';
 

@@ -1,4 +1,4 @@
-// The recent texts and posts. This is stored data: see docs/compatibility.md.
+// The recent texts and posts. This is stored data: see docs/reference/compatibility.md.
 
 import { type Stored, StoredList } from '../../stored-list.js';
 

@@ -1,5 +1,5 @@
 // This tab's last text and last post, in sessionStorage. They outlive a failure of the list, and another tab's edits to it.
-// This is stored data: see docs/compatibility.md.
+// This is stored data: see docs/reference/compatibility.md.
 
 import type { Work } from './store.js';
 

@@ -1,4 +1,4 @@
-// The challenge format, version 1, as `checkedChallenge` returns it. docs/challenges.md describes it for authors.
+// The challenge format, version 1, as `checkedChallenge` returns it. docs/course/challenges.md describes it for authors.
 
 import type { Position } from '../../model/figure/story.js';
 import type { Action, Condition, RuleName, Scenario } from '../../model/index.js';

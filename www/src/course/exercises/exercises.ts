@@ -1,4 +1,4 @@
-// Exam exercises on given logs, from a seed. The analysis of docs/logs.md supplies every answer.
+// Exam exercises on given logs, from a seed. The analysis of docs/course/logs.md supplies every answer.
 
 import type { Candidacy, Impossibility, LogsAnalysis, Workshop } from '../../workshop.js';
 import { Random } from './random.js';

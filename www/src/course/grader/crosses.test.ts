@@ -46,6 +46,6 @@ test('the pairs whose edits conflict are counted, and every listed pair exists',
   );
   const unsafe = Object.entries(UNSAFE_CROSSES).flatMap(([id, names]) => names.map((name) => `${name}: ${id}`));
   expect([...safe, ...unsafe].filter((pair) => !all.includes(pair))).toEqual([]);
-  // docs/mutants.md has these numbers.
+  // docs/contributing/mutants.md has these numbers.
   expect([all.length, all.filter((pair) => !pair).length, safe.length]).toEqual([4_816, 171, 30]);
 });

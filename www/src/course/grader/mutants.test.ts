@@ -69,7 +69,7 @@ const NOTED = [
 
 test('only harmless mutants of the last solution pass', { tags: 'nightly' }, () => {
   const mutants = mutantsOf(solution(4));
-  // docs/mutants.md has these numbers.
+  // docs/contributing/mutants.md has these numbers.
   expect([mutants.length, HARMLESS.length, NOTED.length]).toEqual([340, 36, 9]);
   const reports = mutants.map(({ name, source }) => ({ name, ...grade(source, { stage: 4, trials: 20 }) }));
   const passing = (hasNotes: boolean) =>

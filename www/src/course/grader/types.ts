@@ -381,7 +381,7 @@ export interface Report {
 }
 
 export interface Recording {
-  /** The text of a recorded run (docs/recorded-runs.md). */
+  /** The text of a recorded run (docs/reference/recorded-runs.md). */
   run: string;
   hash: string;
   failure: Failure | null;

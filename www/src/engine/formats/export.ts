@@ -1,4 +1,4 @@
-// The formats that a run can be exported in. `docs/exports.md` describes them.
+// The formats that a run can be exported in. `docs/reference/exports.md` describes them.
 
 export const EXPORT_FORMATS = [
   'trace-json',

@@ -112,7 +112,7 @@ describe('the examples', () => {
 
   test('the docs name every error code', () => {
     expect(NODE_ERROR_CODES).toContain('notLeader');
-    expect(NODE_ERROR_CODES.filter((code) => !read('docs/node.md').includes(`\`${code}\``))).toEqual([]);
+    expect(NODE_ERROR_CODES.filter((code) => !read('docs/reference/node.md').includes(`\`${code}\``))).toEqual([]);
   });
 });
 

@@ -60,7 +60,7 @@ export const FACTS = [
   ...(['entries', 'unsynced', 'uncommitted', 'voters', 'latency', 'roundTrips', 'ownWrite'] as const),
 ];
 
-/** docs/writing-lessons.md says which fields each kind takes. */
+/** docs/contributing/writing-lessons.md says which fields each kind takes. */
 export interface Fact {
   of: (typeof FACTS)[number];
   server?: number;

@@ -3,7 +3,7 @@
 // All values of one field go into one column, and the columns are listed in the order of their first use. A value is written as
 // its form, or as the position of that form among the column's earlier ones. Numbers have columns of their own.
 //
-// This layout is private to a build. Files have the format of docs/recorded-runs.md.
+// This layout is private to a build. Files have the format of docs/reference/recorded-runs.md.
 
 type Json = string | number | boolean | null | Json[] | { [key: string]: Json };
 /** The keys of an object, where 0 stands for a growing id; an array's length; `{}` for a number; or the value itself. */

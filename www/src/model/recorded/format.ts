@@ -1,4 +1,4 @@
-// The format of a recorded run, as docs/recorded-runs.md describes it.
+// The format of a recorded run, as docs/reference/recorded-runs.md describes it.
 
 import * as is from '../../engine/arguments.js';
 import { RaftError } from '../../engine/error.js';

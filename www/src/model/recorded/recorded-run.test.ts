@@ -19,7 +19,7 @@ import { RecordedRun } from './recorded-run.js';
 import { RunWriter } from './writer.js';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
-const EXAMPLE = /```json\n(.*?)```/s.exec(read('../../../../docs/recorded-runs.md'))?.[1] ?? '';
+const EXAMPLE = /```json\n(.*?)```/s.exec(read('../../../../docs/reference/recorded-runs.md'))?.[1] ?? '';
 
 function refusal(text: string): RaftError {
   try {

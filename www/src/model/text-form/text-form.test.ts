@@ -8,7 +8,7 @@ import type { Source } from '../../state/sources/source.js';
 import { optionsIn } from './options.js';
 import { MAX_CHARACTERS, MAX_LINES, parse } from './parser/parse.js';
 
-const DOCS = readFileSync(new URL('../../../../docs/text-form.md', import.meta.url), 'utf8');
+const DOCS = readFileSync(new URL('../../../../docs/reference/text-form.md', import.meta.url), 'utf8');
 const BLOCKS = [...DOCS.matchAll(/```raft\n([^`]+)```/g)].map(([, block = '']) => block);
 const [STORY = '', BUILT_IN = ''] = [BLOCKS[0], BLOCKS.find((block) => block.startsWith('scenario'))];
 

@@ -102,7 +102,7 @@ describe('a picture with panels', () => {
 });
 
 test("the manual's Figure 8 has the logs of the paper", async () => {
-  const { blocks } = blocksIn(readFileSync(at('docs/pictures.md'), 'utf8'), 'pictures.md');
+  const { blocks } = blocksIn(readFileSync(at('docs/reference/pictures.md'), 'utf8'), 'pictures.md');
   const [story = '', ending = ''] = blocks.map(({ text }) => text);
   const logsOf = async (text: string, captions: number[]) => {
     const figure = await record(text);

@@ -1,4 +1,4 @@
-// Mechanical mutation of a node's source (docs/mutants.md).
+// Mechanical mutation of a node's source (docs/contributing/mutants.md).
 
 import { type AnyNode, parse } from 'acorn';
 import { fullAncestor } from 'acorn-walk';

@@ -1,4 +1,4 @@
-// One running copy of a learner's module: gives it an input, and hands on its outputs (docs/build-wasm.md).
+// One running copy of a learner's module: gives it an input, and hands on its outputs (docs/course/build-wasm.md).
 
 import { ProblemError } from '../problem-error.js';
 import { isObject, quote } from '../simulation/validate.js';

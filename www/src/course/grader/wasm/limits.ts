@@ -1,4 +1,4 @@
-// What a learner's module may use. docs/build-wasm.md states these.
+// What a learner's module may use. docs/course/build-wasm.md states these.
 
 export const MAX_MODULE_MB = 16;
 export const MAX_MEMORY_MB = 256;

@@ -58,7 +58,7 @@ test.each(['wait for term 3', 'wait until A is in term 3', 'wait for A to reach 
 test('the error for an unknown rule and the manual list every rule', () => {
   const names = RULE_NAMES.map((name) => name.replace(/[A-Z]/g, '-$&').toLowerCase()).sort();
   expect(() => parse('rule lease on')).toThrow(`there is no rule "lease" (the rules are ${names.join(', ')})`);
-  const manual = readFileSync(new URL('../../../../../docs/rules.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../../../../docs/reference/rules.md', import.meta.url), 'utf8');
   expect(/The switches are ([^.]*)/.exec(manual)?.[1]?.match(/[\w-]+/g)).toEqual(names);
 });
 
@@ -119,7 +119,7 @@ test('a follower refuses a write and answers a read', async () => {
   expect(cluster.history()).toMatchObject([{ outcome: 'ok' }, { outcome: 'fail' }, { outcome: 'ok', value: '1' }]);
 });
 
-const JSON_PAGE = 'docs/text-form.md#settings-that-need-json';
+const JSON_PAGE = 'docs/reference/text-form.md#settings-that-need-json';
 
 test.each<[text: string, reason: string, word: string, suggestion: string | undefined, advice?: string]>([
   ['highlight "votes"; > a', 'noSuchHighlight', '"votes"', 'votes'],

@@ -1,4 +1,4 @@
-// Compiles given logs to the history that leads to them (docs/logs.md).
+// Compiles given logs to the history that leads to them (docs/course/logs.md).
 
 import type { RaftError } from '../../../engine/error.js';
 import { arriving } from '../../../engine/loading/module.js';

@@ -1,4 +1,4 @@
-// Which scenario version a text has (docs/compatibility.md).
+// Which scenario version a text has (docs/reference/compatibility.md).
 
 import type { Script, Statement } from '../script.js';
 

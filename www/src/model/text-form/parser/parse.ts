@@ -1,4 +1,4 @@
-// Reads the text form (docs/text-form.md) into settings and statements.
+// Reads the text form (docs/reference/text-form.md) into settings and statements.
 
 import { failureOf, RaftError } from '../../../engine/error.js';
 import { allowWordsIn, checkAllow } from '../../figure/allow.js';

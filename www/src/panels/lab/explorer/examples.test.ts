@@ -1,4 +1,4 @@
-// Every example of a search finds what it says, after the steps of docs/explorer.md; with all rules nothing is found.
+// Every example of a search finds what it says, after the steps of docs/reference/explorer.md; with all rules nothing is found.
 
 import { afterAll, expect, test } from 'vitest';
 import { Workshop } from '../../../workshop.js';

@@ -42,7 +42,7 @@ export interface Example {
   form: ExplorerForm;
 }
 
-/** From docs/explorer.md, without the rules whose counterexample needs a long prefix. */
+/** From docs/reference/explorer.md, without the rules whose counterexample needs a long prefix. */
 export const EXAMPLES: readonly Example[] = [
   example('majority', 'I1', 6, { servers: '4' }, { proposals: '0', terms: '1' }),
   example('persistVote', 'I1', 8, {}, { proposals: '0', crashes: '1' }),
