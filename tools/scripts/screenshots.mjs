@@ -16,7 +16,7 @@ import { saveManualPictures } from './site/manual-pictures.mjs';
 import { saveReadmeAnimation } from './site/readme-animation.mjs';
 import { screenshotSocialImage, showPartition } from './site/social-image.mjs';
 
-const OUT = join(root, 'docs');
+const OUT = join(root, 'docs/images');
 
 /** The picture of a lesson. */
 const LESSON = 'learn/stale-read.html#rule=off&step=4';
@@ -110,7 +110,7 @@ main(async () => {
       if (await found.count()) await found.scrollIntoViewIfNeeded();
       await playground.locator('.side').screenshot({ path: join(OUT, `panel-${panel}.png`) });
     }
-    await saveManualPictures(browser, site.url, join(OUT, 'images'));
+    await saveManualPictures(browser, site.url, OUT);
     await saveReadmeAnimation(browser, site.url, blocksOf('README.md')[0] ?? '', join(OUT, 'new-server.gif'));
     await screenshotSocialImage(browser, site.url);
     await saveArticlePosters(browser, site.url);

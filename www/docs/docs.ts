@@ -1,4 +1,4 @@
-// The script of the manual's pages: the search dialog, and moved headings. tools/scripts/docs/layout.mjs has the markup.
+// The script of the manual's pages: the search dialog, and moved headings and pages. tools/scripts/docs/layout.mjs has the markup.
 
 import './docs.css';
 import { hasModifier, isComposing } from '../src/util/key-event.js';
@@ -49,7 +49,8 @@ addEventListener('hashchange', followMovedHeading);
 /** The old address is replaced, so that Back does not return to it. */
 function followMovedHeading(): void {
   const moved = [...document.querySelectorAll<HTMLAnchorElement>('a.moved')];
-  const link = moved.find(({ id }) => location.hash === `#${encodeURIComponent(id)}`);
+  const section = moved.find(({ id }) => location.hash === `#${encodeURIComponent(id)}`);
+  const link = section ?? document.querySelector<HTMLAnchorElement>('a#successor');
   if (link) location.replace(link.href);
 }
 

@@ -55,9 +55,14 @@ export function rows(release: Release, name: string) {
     .map((line) => JSON.parse(line));
 }
 
-/** The code of a release's examples, one after the other: `example('172bb09', 'README.md', 2, 3)`. */
+/**
+ * The code of a release's examples, one after the other: `example('172bb09', 'README.md', 2, 3)`.
+ * A page of the manual is `docs/NAME.md`, whichever folder the release had it in.
+ */
 export function example(release: Release, file: string, ...numbers: number[]): string {
-  const sections = fixture(release, 'examples.md').split('\n## ');
+  const sections = fixture(release, 'examples.md')
+    .replace(/^## docs\/\w+\//gm, '## docs/')
+    .split('\n## ');
   const codeOf = (number: number): string => {
     const section = sections.find((text) => text.startsWith(`${file} ${number}\n`));
     const code = /^```\w+\n(.*)^```$/ms.exec(section ?? '')?.[1];

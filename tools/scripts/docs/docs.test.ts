@@ -16,8 +16,8 @@ import { openCluster } from '../../../www/testing/open-cluster.js';
 import { at } from '../build/paths.mjs';
 import { RUST_VERSION } from '../build/prerequisites.mjs';
 import { runTool } from '../build/run.mjs';
-import { checkMovedHeadings, movedHeadings } from './moved-headings.mjs';
-import { manualPages } from './pages.mjs';
+import { movedHeadings } from './moved-headings.mjs';
+import { fileOf, manualPages } from './pages.mjs';
 import { blogsReference } from './reference/blogs.mjs';
 import { type Block, blocksOf, EXAMPLE_FILES, htmlOf, linksOf } from './source.mjs';
 
@@ -30,13 +30,14 @@ const blocksIn = (...languages: string[]) =>
 const cases = (blocks: Block[]) => blocks.map(({ where, code }) => [where, code] as const);
 
 test('every relative link names a file that exists, and a heading in it', () => {
-  const files = new Set([...EXAMPLE_FILES, 'raft-sim/README.md', ...manualPages().map(({ source }) => source)]);
+  const readmes = ['raft-core/README.md', 'raft-sim/README.md', 'www/README.md'];
+  const files = new Set([...EXAMPLE_FILES, ...readmes, ...manualPages().map(({ source }) => source)]);
   const links = [...files].flatMap((file) => linksOf(htmlOf(file)).links.map((link) => ({ file, ...link })));
   const broken = links.filter(({ file, path, hash }) => {
     const target = path ? posix.join(posix.dirname(file), path) : file;
     if (!existsSync(at(target))) return true;
     if (!hash || !target.endsWith('.md')) return false;
-    // The headings of a generated reference exist only in the built site, whose links the browser tests check.
+    // The headings of a generated reference exist only in the build, which checks the links to them.
     return !/^<!-- generated:/m.test(readFileSync(at(target), 'utf8')) && !linksOf(htmlOf(target)).ids.has(hash);
   });
   expect(links.length).toBeGreaterThan(100);
@@ -46,30 +47,16 @@ test('every relative link names a file that exists, and a heading in it', () => 
 test.each(RELEASES.slice(3))('every heading of the manual of %s still has its address', (release) => {
   const { 'README.md': _, ...released }: Record<string, string> = JSON.parse(fixture(release, 'anchors.json'));
   const [pages, moved] = [manualPages(), movedHeadings()];
-  const lost = Object.entries(released).flatMap(([source, anchors]) => {
-    const { ids } = linksOf(htmlOf(source));
-    const movedIds = moved[pages.find((page) => page.source === source)?.file ?? ''] ?? {};
+  const lost = Object.entries(released).flatMap(([path, anchors]) => {
+    const file = fileOf(path);
+    const page = pages.find((one) => one.file === file);
+    const ids = [...(page ? linksOf(htmlOf(page.source)).ids : []), ...Object.keys(moved[file] ?? {})];
     return anchors
       .split(' ')
-      .filter((id) => !ids.has(id) && !(id in movedIds))
-      .map((id) => `${source}#${id}`);
+      .filter((id) => !ids.includes(id))
+      .map((id) => `${file}#${id}`);
   });
   expect(lost).toEqual([]);
-});
-
-test.for([
-  [{ 'a.html': { old: 'b.html#gone' } }, 'a.html#old leads to b.html#gone, which is no heading'],
-  [{ 'a.html': { old: '#two' } }, 'a.html#old leads to #two, which is no heading'],
-  [{ 'a.html': { old: 'c.html#two' } }, 'a.html#old leads to c.html#two, which is no heading'],
-  [{ 'a.html': { one: 'b.html#two' } }, 'a.html#one is still a heading'],
-  [{ 'c.html': { old: 'b.html#two' } }, 'c.html is not a page'],
-] as const)('the build refuses the moved heading %j', ([table, message]) => {
-  const headings = new Map([
-    ['a.html', new Set(['one'])],
-    ['b.html', new Set(['two'])],
-  ]);
-  expect(() => checkMovedHeadings({ 'a.html': { old: '#one', older: 'b.html#two' } }, headings)).not.toThrow();
-  expect(() => checkMovedHeadings(table, headings)).toThrow(message);
 });
 
 test('no page has an invisible anchor, since the table of moved headings replaces them', () => {
@@ -120,11 +107,9 @@ test('no section only points to another page', () => {
   expect(files.filter((file) => onlyLink.test(readFileSync(at(file), 'utf8')))).toEqual([]);
 });
 
-test('every page is in a group, and the Chinese pages have their own', () => {
-  const pages = manualPages();
-  const groups = ['', 'Start', 'Host', 'Embed', 'Debug', 'Learn', 'Library', 'Reference', 'Contributing', '中文'];
-  expect([...new Set(pages.map(({ group }) => group))]).toEqual(groups);
-  expect(pages.filter(({ group, language }) => (group === '中文') !== (language === 'zh'))).toEqual([]);
+test('the manual has four parts, with the guide first', () => {
+  const parts = new Set(manualPages().map(({ part }) => part));
+  expect([...parts]).toEqual(['', 'Guide', 'Reference', 'Course', 'Contributing']);
 });
 
 test.for([
@@ -156,7 +141,9 @@ describe('JavaScript', () => {
   test('the examples for the engine and for RaftNode pass a strict type check', { tags: 'full' }, async () => {
     const folder = mkdtempSync(join(tmpdir(), 'raft-examples-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
-    const examples = blocks.filter(({ where, runs }) => runs && /^(README|docs\/(engine|node))\.md:/.test(where));
+    const examples = blocks.filter(
+      ({ where, runs }) => runs && /^(README|docs\/(guide\/engine|reference\/node))\.md:/.test(where),
+    );
     const programs = programsOf(examples);
     expect(programs.length).toBeGreaterThan(6);
     for (const { where, code } of programs) writeFileSync(join(folder, `${where.replace(/\W/g, '-')}.mjs`), code);

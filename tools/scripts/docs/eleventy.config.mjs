@@ -6,9 +6,10 @@ import { build } from 'vite';
 import { at } from '../build/paths.mjs';
 import { CSS_TARGET } from '../build/supported-browsers.mjs';
 import { figureTool, withRecordings } from '../site/site-figures.mjs';
-import { layout } from './layout.mjs';
+import { forwardingPage, layout } from './layout.mjs';
+import { checkLinks } from './links.mjs';
 import { createMarkdown, headingIds } from './markdown.mjs';
-import { checkMovedHeadings, movedHeadings } from './moved-headings.mjs';
+import { checkMovedHeadings, movedHeadings, releasedHeadings } from './moved-headings.mjs';
 import { linkTo, manualPages } from './pages.mjs';
 import { apiReferences } from './reference/api.mjs';
 import { problemsReference } from './reference/problems.mjs';
@@ -28,19 +29,26 @@ export default async function configure(eleventy) {
   const sizes = new Set();
   const markdown = createMarkdown(pages);
   const moved = movedHeadings();
-  checkMovedHeadings(moved, new Map(pages.map(({ file }, index) => [file, headingIds(markdown, texts[index])])));
+  const headings = new Map(pages.map(({ file }, index) => [file, headingIds(markdown, texts[index])]));
+  checkMovedHeadings(moved, headings, releasedHeadings());
+  checkLinks(new Map(pages.map(({ source }, index) => [source, markdown.render(texts[index], {})])));
 
   eleventy.setLibrary('md', markdown);
   eleventy.addTemplate('_includes/page.11ty.js', {
     render: (data) => withRecordings(layout({ ...data, pages, moved: moved[data.entry.file] ?? {} }), sizes),
   });
   // Some pages lie outside docs/, so all are added by name.
-  eleventy.ignores.add('docs/*.md');
+  eleventy.ignores.add('docs/**/*.md');
   pages.forEach((entry, index) => {
     // A collection is sorted by date, which would otherwise be the moment at which each page was read.
     const data = { entry, date: new Date(index), permalink: entry.file, layout: 'page.11ty.js', tags: 'manual' };
     eleventy.addTemplate(`pages/${posix.basename(entry.file, '.html')}.md`, texts[index], data);
   });
+  for (const file of Object.keys(moved).filter((name) => !headings.has(name)))
+    eleventy.addTemplate(`moved/${file}.11ty.js`, {
+      data: { permalink: file },
+      render: () => forwardingPage(file, pages, moved[file]),
+    });
   eleventy.addTemplate('search.11ty.js', {
     data: { permalink: 'search.json', eleventyImport: { collections: ['manual'] } },
     render: ({ collections }) => JSON.stringify(collections.manual.flatMap(searchEntries)),
@@ -73,17 +81,17 @@ async function withReferences(texts) {
   );
 }
 
-/** The guides answer most questions. @type {(page: import('./pages.mjs').ManualPage) => number} */
-function searchWeight({ source, group }) {
-  if (source === 'CHANGELOG.md' || group === 'Contributing') return 0.3;
+/** The guide answers most questions. @type {(page: import('./pages.mjs').ManualPage) => number} */
+function searchWeight({ source, part }) {
+  if (source === 'CHANGELOG.md' || part === 'Contributing') return 0.3;
   if (GENERATED.test(readFileSync(at(source), 'utf8'))) return 0.5;
-  return ['Start', 'Host', 'Embed', 'Debug'].includes(group) ? 1.5 : 1;
+  return part === 'Guide' ? 1.5 : 1;
 }
 
 /** @returns {import('../../../www/docs/search.js').Section[]} */
 const searchEntries = ({ data: { entry }, content }) =>
   // The first page only lists the others, so its sections would have all words of many questions.
-  sectionsOf(entry.group ? content : '').map(({ level, id, heading, text }) => ({
+  sectionsOf(entry.part ? content : '').map(({ level, id, heading, text }) => ({
     url: level === 1 ? linkTo(entry) : `${linkTo(entry)}#${id}`,
     page: entry.title,
     heading,

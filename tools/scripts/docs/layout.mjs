@@ -6,8 +6,8 @@ import { sectionsOf } from './sections.mjs';
 
 /** @typedef {import('./pages.mjs').ManualPage} ManualPage */
 
-/** The sidebar opens these only on their own pages. */
-const FOLDED_GROUPS = ['Learn', 'Library', 'Reference', 'Contributing'];
+/** The sidebar opens the other parts only on their own pages. */
+const OPEN_PART = 'Guide';
 
 /** @param {{ entry: ManualPage, pages: ManualPage[], content: string, moved: Record<string, string> }} data */
 export function layout({ entry, pages, content, moved }) {
@@ -49,6 +49,18 @@ ${tableOfContents(content, entry.language === 'zh' ? '本页目录' : 'On this p
 }
 
 /**
+ * What stands at the address of a page that was merged into another. docs.ts follows its link.
+ *
+ * @param {string} file @param {ManualPage[]} pages @param {Record<string, string>} rows Its rows of the moved headings.
+ */
+export function forwardingPage(file, pages, { '': address, ...moved }) {
+  const successor = /** @type {ManualPage} */ (pages.find((page) => page.file === address.split('#')[0]));
+  const heading = successor.language === 'zh' ? '本页已移动' : 'This page has moved';
+  const link = `<a id="successor" href="${escapeHtml(address)}">${escapeHtml(successor.title)}</a>`;
+  return layout({ entry: { ...successor, file }, pages, content: `<h1>${heading}</h1>\n<p>${link}</p>`, moved });
+}
+
+/**
  * A link for each former id of the page. It is hidden unless the address names it, and docs.ts then follows it.
  *
  * @param {Record<string, string>} moved @param {ManualPage['language']} language
@@ -75,14 +87,17 @@ function figureTags(content) {
 function navigation(current, pages) {
   const link = (/** @type {ManualPage} */ page) =>
     `<li><a href="${linkTo(page)}" lang="${page.language}"${page.file === current.file ? ' aria-current="page"' : ''}>${escapeHtml(page.title)}</a></li>`;
-  return [...new Set(pages.map(({ group }) => group))]
-    .map((group) => {
-      const links = pages.filter((page) => page.group === group).map(link);
-      const list = `<ul>${links.join('')}</ul>`;
-      if (FOLDED_GROUPS.includes(group))
-        return `<details${group === current.group ? ' open' : ''}><summary>${escapeHtml(group)}</summary>${list}</details>`;
-      const { language } = pages.find((page) => page.group === group);
-      return `${group && `<p lang="${language}">${escapeHtml(group)}</p>`}${list}`;
+  const groups = (/** @type {ManualPage[]} */ ofPart) =>
+    [...new Set(ofPart.map(({ group }) => group))].map((group) => {
+      const members = ofPart.filter((page) => page.group === group);
+      const label = group && `<p lang="${members[0].language}">${escapeHtml(group)}</p>`;
+      return `${label}<ul>${members.map(link).join('')}</ul>`;
+    });
+  return [...new Set(pages.map(({ part }) => part))]
+    .map((part) => {
+      const lists = groups(pages.filter((page) => page.part === part)).join('');
+      const open = part === OPEN_PART || part === current.part ? ' open' : '';
+      return part ? `<details${open}><summary>${escapeHtml(part)}</summary>${lists}</details>` : lists;
     })
     .join('\n');
 }

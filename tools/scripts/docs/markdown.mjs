@@ -12,6 +12,7 @@ import { linkTo } from './pages.mjs';
 const FIGURE = { show: 'ring logs caption', rest: '' };
 /** Its readers choose a story by its figure, so each figure comes before its source. */
 const GALLERY = 'docs/guide/gallery.md';
+const PICTURE_IN_HTML = /(?<=<(?:img|source)\b[^<>]*\ssrc(?:set)?=")[^"]*/g;
 
 hljs.registerLanguage('raft', () => ({
   contains: [
@@ -33,7 +34,7 @@ export function createMarkdown(pages) {
   markdown.use(anchor, { slugify: slug, tabIndex: false, permalink: anchor.permalink.headerLink({ class: 'anchor' }) });
   markdown.core.ruler.push('site', ({ tokens, env }) => {
     for (const token of tokens) {
-      if (env.entry) rewriteLinks(token.children ?? [], env.entry.source, pages);
+      if (env.entry) rewriteLinks(token.children ?? [token], env.entry.source, pages);
       // The site's policy forbids the `style` attribute, with which markdown-it aligns a column.
       const align = token.attrGet('style')?.replace('text-align:', '');
       if (align) token.attrs = [['class', `align-${align}`]];
@@ -65,12 +66,18 @@ export const headingIds = (markdown, text) =>
 
 /** @param {import('markdown-it').Token[]} tokens @param {string} source @param {ManualPage[]} pages */
 function rewriteLinks(tokens, source, pages) {
+  const picture = (/** @type {string} */ link) => {
+    const target = siteLink(link, source, pages);
+    if (target === null)
+      throw new Error(`${source}: the picture ${link} must be a PNG, SVG, JPG or WebP file in docs/`);
+    return target;
+  };
   for (const [index, token] of tokens.entries()) {
-    if (token.type !== 'link_open' && token.type !== 'image') continue;
-    const attribute = token.type === 'image' ? 'src' : 'href';
-    const target = siteLink(token.attrGet(attribute) ?? '', source, pages);
-    if (target !== null) token.attrSet(attribute, target);
-    else if (token.type === 'image') throw new Error(`${source}: the image ${token.attrGet('src')} must be in docs/`);
+    if (token.type.startsWith('html_')) token.content = token.content.replace(PICTURE_IN_HTML, picture);
+    if (token.type === 'image') token.attrSet('src', picture(token.attrGet('src') ?? ''));
+    if (token.type !== 'link_open') continue;
+    const target = siteLink(token.attrGet('href') ?? '', source, pages);
+    if (target !== null) token.attrSet('href', target);
     else for (const tag of [token, tokens.slice(index).find(({ type }) => type === 'link_close')]) tag.hidden = true;
   }
 }

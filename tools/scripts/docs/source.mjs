@@ -1,9 +1,9 @@
-// The links, anchors and code blocks of a Markdown file, for the tests of the docs.
+// The links, anchors and code blocks of a Markdown file, for the checks and tests of the docs.
 
 import { readFileSync } from 'node:fs';
-import { listFolder } from '../build/folders.mjs';
 import { at } from '../build/paths.mjs';
 import { createMarkdown } from './markdown.mjs';
+import { markdownFiles } from './pages.mjs';
 
 /**
  * @typedef {object} Block
@@ -16,12 +16,7 @@ import { createMarkdown } from './markdown.mjs';
 const markdown = createMarkdown([]);
 
 /** The files whose examples are tested. */
-export const EXAMPLE_FILES = [
-  'README.md',
-  ...listFolder(at('docs'))
-    .filter((name) => name.endsWith('.md'))
-    .map((name) => `docs/${name}`),
-];
+export const EXAMPLE_FILES = ['README.md', ...markdownFiles()];
 
 /** @param {string} file @returns {Block[]} */
 export function blocksOf(file) {

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { at } from '../../../tools/scripts/build/paths.mjs';
+import { manualPages } from '../../../tools/scripts/docs/pages.mjs';
 import { searchEntries } from '../../../tools/scripts/site/search-entries.mjs';
 import { PAGES, withPages } from './pages.js';
 import { createSearch } from './search.js';
@@ -46,6 +47,6 @@ test.each(['', '?', 'a', 'split brain', 'for example'])('%j finds no page', (que
 
 test('every page has a source', () => {
   const files = PAGES.map(({ id }) => id).filter((id) => id.endsWith('.html'));
-  const sources = files.map((id) => (id.startsWith('docs/') ? id.replace('.html', '.md') : `www/${id}`));
-  expect(sources.filter((path) => !existsSync(at(path)))).toEqual([]);
+  const manual = manualPages().map(({ file }) => `docs/${file}`);
+  expect(files.filter((id) => !manual.includes(id) && !existsSync(at('www', id)))).toEqual([]);
 });

@@ -59,7 +59,7 @@ async function nth(page: Page, index: number): Promise<Locator> {
 
 describe('172bb09', () => {
   test('an action at `ready` is on branch 0, and the moments stay reachable', QUICK, async () => {
-    const [markup, script] = [1, 2].map((number) => example('172bb09', 'docs/reference/element.md', number));
+    const [markup, script] = [1, 2].map((number) => example('172bb09', 'docs/element.md', number));
     const { page, problems } = await publish(`${markup}<script type="module">${script}</script>`);
     const element = await ready(page);
     await expect.poll(() => position(element)).toMatchObject({ branch: 0, headStep: 1, statuses: [1, 0, 0, 0, 0] });
@@ -98,7 +98,7 @@ describe('172bb09', () => {
     const script = [{ caption: { en: 'Watch the election.' } }];
     const scenario = { version: 1, id: 'x', title: { en: 'x' }, cluster: { servers: 3, seed: 1 }, script };
     const files = { 'my-experiment.json': JSON.stringify(scenario) };
-    const { page, problems } = await publish(example('172bb09', 'docs/course/authoring.md', 1), files);
+    const { page, problems } = await publish(example('172bb09', 'docs/authoring.md', 1), files);
     const element = await ready(page);
     const moments = await element.evaluate((node: Playground) => node.moments.map(({ text }) => text));
     expect(moments).toEqual(['Watch the election.']);
@@ -116,7 +116,7 @@ describe('172bb09', () => {
     '`seek`, `playTo` and the timeline reach what has not been played, and `play()` never rewinds',
     QUICK,
     async () => {
-      const { page, problems } = await publish(example('172bb09', 'docs/reference/element.md', 1));
+      const { page, problems } = await publish(example('172bb09', 'docs/element.md', 1));
       const element = await ready(page);
       const steps = await element.evaluate((node: Playground) => node.moments.map(({ step }) => step));
       await element.evaluate((node: Playground) => node.seek(7));
@@ -145,7 +145,7 @@ describe('172bb09', () => {
   );
 
   test('<raft-contrast> starts at step 0, and its cluster acts and saves', QUICK, async () => {
-    const { page, problems } = await publish(example('172bb09', 'docs/reference/workshop.md', 2));
+    const { page, problems } = await publish(example('172bb09', 'docs/workshop.md', 2));
     await page.waitForFunction(() => document.querySelector('raft-contrast')?.cluster);
     const found = await page.locator('raft-contrast').evaluate((node: Contrast) => {
       const start = node.cluster?.view().step;
@@ -162,7 +162,7 @@ describe('172bb09', () => {
 });
 
 describe('4b4f5f8', () => {
-  const embedding = (...numbers: number[]) => example('4b4f5f8', 'docs/guide/embedding.md', ...numbers);
+  const embedding = (...numbers: number[]) => example('4b4f5f8', 'docs/embedding.md', ...numbers);
 
   test('a figure is run ahead, stops at its end, rewinds there, and forks for an action', QUICK, async () => {
     const { page, problems } = await publish(example('4b4f5f8', 'README.md', 1));
@@ -180,8 +180,8 @@ describe('4b4f5f8', () => {
   });
 
   test('scenarios in place and fenced blocks tell the same stories, and prose moves them', QUICK, async () => {
-    const fences = [embedding(5), example('4b4f5f8', 'docs/README.md', 1), example('4b4f5f8', 'docs/reference/text-form.md', 1)];
-    const compared = example('4b4f5f8', 'docs/reference/text-form.md', 2);
+    const fences = [embedding(5), example('4b4f5f8', 'docs/README.md', 1), example('4b4f5f8', 'docs/text-form.md', 1)];
+    const compared = example('4b4f5f8', 'docs/text-form.md', 2);
     const { page, problems } = await publish(SCRIPT + embedding(2, 3, 4) + [...fences, compared].map(fence).join(''));
     const stories = [
       ['S1 1', 'S2 1'],
@@ -203,7 +203,7 @@ describe('4b4f5f8', () => {
 
   test('the text form plays as a story in any element', QUICK, async () => {
     const files = { 'my-scenario.json': example('4b4f5f8', 'docs/README.md', 1) };
-    const { page } = await publish(SCRIPT + example('4b4f5f8', 'docs/course/authoring.md', 2), files);
+    const { page } = await publish(SCRIPT + example('4b4f5f8', 'docs/authoring.md', 2), files);
     const element = await ready(page);
     const { headStep } = await position(element);
     expect(headStep).toBeGreaterThan(0);
@@ -211,8 +211,8 @@ describe('4b4f5f8', () => {
   });
 
   test('a script crashes a server of a free cluster, and gets its console API', QUICK, async () => {
-    const debug = `<script type="module">${example('4b4f5f8', 'docs/guide/devtools.md', 5)}</script>`;
-    const { page, problems } = await publish(example('4b4f5f8', 'docs/reference/element.md', 1) + debug);
+    const debug = `<script type="module">${example('4b4f5f8', 'docs/devtools.md', 5)}</script>`;
+    const { page, problems } = await publish(example('4b4f5f8', 'docs/element.md', 1) + debug);
     const element = await ready(page);
     await expect.poll(() => position(element)).toMatchObject({ branch: 0, statuses: [1, 0, 0] });
     await page.waitForFunction('globalThis.raft?.cluster === document.querySelector("raft-playground").cluster');
@@ -225,10 +225,10 @@ describe('4b4f5f8', () => {
     await page.waitForFunction(() => 'breakOn' in (Reflect.get(globalThis, 'raft') ?? {}));
     const run = (code: string) => page.evaluate(`(async () => { ${code} })()`);
     await element.evaluate((node) => node.setAttribute('speed', '1'));
-    await run(example('4b4f5f8', 'docs/guide/devtools.md', 1));
+    await run(example('4b4f5f8', 'docs/devtools.md', 1));
     await page.waitForFunction(() => !document.querySelector('raft-playground')?.playing);
     const [won, causes] = (await run(
-      `${example('4b4f5f8', 'docs/guide/devtools.md', 2)} return [won.step, raft.why(won).length];`,
+      `${example('4b4f5f8', 'docs/devtools.md', 2)} return [won.step, raft.why(won).length];`,
     )) as number[];
     await expect.poll(async () => (await position(element)).step).toBe(won);
     expect(causes).toBeGreaterThan(2);

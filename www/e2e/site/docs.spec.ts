@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
 import { movedHeadings } from '../../../tools/scripts/docs/moved-headings.mjs';
+import { manualPages } from '../../../tools/scripts/docs/pages.mjs';
 import { linksOf } from '../../../tools/scripts/docs/source.mjs';
 import * as build from '../../src/build.js';
 import { INVARIANTS } from '../../src/engine/catalog/names.js';
@@ -54,7 +55,7 @@ test.each([
   await expect.poll(() => figures.nth(1).locator('[part~=caption]').textContent()).toContain('nobody wins term 1');
 });
 
-test('the sidebar shows the three uses, and opens another group only on its pages', async () => {
+test('the sidebar shows the guide, and opens another part only on its pages', async () => {
   const { page } = await site.visit('docs/');
   const link = (name: string) =>
     page.getByRole('navigation', { name: 'Manual' }).getByRole('link', { name, exact: true });
@@ -65,7 +66,7 @@ test('the sidebar shows the three uses, and opens another group only on its page
   await expect
     .poll(() => shown('Lessons', 'The explorer', 'Benchmarks', 'Tests'))
     .toEqual([false, false, false, false]);
-  await page.goto(`${site.url}docs/sweeps.html`);
+  await page.goto(`${site.url}docs/chaos.html`);
   await expect.poll(() => shown('Lessons', 'The explorer', 'Hosting')).toEqual([false, true, true]);
 });
 
@@ -82,8 +83,8 @@ test('the search has a moved section only at its new address', () => {
   const sections: { url: string; heading: string }[] = JSON.parse(read('search.json'));
   expect(sections.filter(({ heading }) => heading === 'MkDocs').map(({ url }) => url)).toEqual([
     'blogs.html#mkdocs',
-    'generators.html#mkdocs',
     'blogs.zh.html#mkdocs',
+    'generators.html#mkdocs',
   ]);
 });
 
@@ -95,7 +96,7 @@ test('a released address is forwarded to its section, and Back leaves the page',
   await page.goBack();
   await page.waitForURL(`${site.url}docs/`);
   await page.evaluate(() => location.assign('#how-to-guides'));
-  await expect.poll(() => page.locator(':target').textContent()).toBe('Host');
+  await expect.poll(() => page.locator(':target').textContent()).toBe('Guide');
   await expect.poll(() => page.locator('.moved:visible').count()).toBe(0);
   expect(problems).toEqual([]);
 });
@@ -105,9 +106,9 @@ test.for(Object.entries(movedHeadings()))(
   async ([file, rows]) => {
     const { page } = await site.visit('docs/');
     for (const [id, address] of Object.entries(rows)) {
-      await page.goto(`${site.url}docs/${file}#${id}`, { waitUntil: 'commit' });
+      await page.goto(`${site.url}docs/${file}${id && `#${id}`}`, { waitUntil: 'commit' });
       await page.waitForURL(new URL(address, `${site.url}docs/${file}`).href);
-      const heading = page.locator(':is(h1, h2, h3, h4):target');
+      const heading = page.locator(address.includes('#') ? ':is(h1, h2, h3, h4):target' : 'main h1');
       const isInView = (node: Element) =>
         node.getBoundingClientRect().bottom > 0 && node.getBoundingClientRect().top < innerHeight;
       await expect.poll(() => heading.evaluate(isInView), { message: id }).toBe(true);
@@ -123,6 +124,25 @@ test('without JavaScript, a released address offers a link to its section', asyn
   await expect.poll(() => page.locator(':target').textContent()).toBe('The logs');
 });
 
+test('a merged page forwards an unknown fragment to its successor, and Back leaves the page', async () => {
+  const { page, problems } = await site.visit('docs/');
+  await page.goto(`${site.url}docs/sweeps.html#unknown`, { waitUntil: 'commit' });
+  await page.waitForURL(/chaos\.html/);
+  await page.goBack();
+  await page.waitForURL(`${site.url}docs/`);
+  expect(problems).toEqual([]);
+});
+
+test.for([
+  ['', 'Chaos testing'],
+  ['fault-rates', 'This section has moved'],
+] as const)('without JavaScript, a merged page offers a link for the fragment %j', async ([id, name]) => {
+  const page = await (await site.newContext({ javaScriptEnabled: false })).newPage();
+  await page.goto(`${site.url}docs/sweeps.html#${id}`);
+  await page.getByRole('main').getByRole('link', { name }).click();
+  await page.waitForURL(`${site.url}docs/${movedHeadings()['sweeps.html']?.[id]}`);
+});
+
 test('no heading has the id of another element', () => {
   for (const name of readdirSync(folder).filter((name) => name.endsWith('.html'))) {
     const ids = [...readFileSync(join(folder, name), 'utf8').matchAll(/<\w[^<>]* id="([^"]+)"/g)].map(([, id]) => id);
@@ -136,11 +156,11 @@ test('no heading has the id of another element', () => {
 test('on a phone the pages are in a drawer, and no page scrolls sideways', async () => {
   const { page, problems } = await site.visit('docs/', { viewport: { width: 390, height: 844 } });
   await page.getByRole('button', { name: 'Pages' }).click();
-  await page.locator('#pages').getByText('Library', { exact: true }).click();
-  await page.locator('#pages').getByRole('link', { name: 'Sweeps and shrinking' }).click();
-  await page.waitForURL(/sweeps\.html$/);
+  await page.locator('#pages').getByText('Reference', { exact: true }).click();
+  await page.locator('#pages').getByRole('link', { name: 'The explorer' }).click();
+  await page.waitForURL(/explorer\.html$/);
   await expect.poll(() => faults(page)).toEqual([]);
-  for (const name of readdirSync(folder).filter((name) => name.endsWith('.html'))) {
+  for (const { file: name } of manualPages()) {
     await page.goto(`${site.url}docs/${name}`);
     await expect
       .poll(() => page.evaluate(() => document.documentElement.scrollWidth), { message: name })

@@ -55,6 +55,12 @@ test('each path below www/ that a script, a comment or the manual names exists',
   expect(missing(files, path, (it) => it)).toEqual([]);
 });
 
+test('each page or picture of the manual that a message, a script or a comment names exists', () => {
+  const files = TEXTS.filter((file) => !file.startsWith('tools/scripts/docs/') || !file.endsWith('.test.ts'));
+  const path = /(?<![\w/])(docs\/(?:guide|reference|course|contributing|images)\/[\w.-]*\w)/g;
+  expect(missing(files, path, (it) => it)).toEqual([]);
+});
+
 test('each glob of an import, and each address relative to a module, matches a file', () => {
   const modules = TEXTS.filter((file) => /^www\/.*\.ts$/.test(file) && !file.endsWith('/paths.test.ts'));
   expect(missing(modules, /import\.meta\.glob(?:<.*?>)?\(\[?\s*'(\.\.\/[^']+)'/g, fromFile)).toEqual([]);

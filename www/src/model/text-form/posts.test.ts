@@ -15,9 +15,9 @@ function blocksOf(page: string): string[] {
   return [...markdown.matchAll(/```raft\n([^`]+)```/g)].map(([, block = '']) => block);
 }
 
-const BLOCKS = blocksOf('text-form');
+const BLOCKS = blocksOf('reference/text-form');
 const example = (title: string) =>
-  [...BLOCKS, ...blocksOf('gallery')].find((block) => block.startsWith(`title ${title}`)) ?? '';
+  [...BLOCKS, ...blocksOf('guide/gallery')].find((block) => block.startsWith(`title ${title}`)) ?? '';
 
 const open = (text: string) => openCluster({ script: text.replaceAll('; ', '\n') });
 
