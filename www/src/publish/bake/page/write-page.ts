@@ -42,6 +42,7 @@ export function writePage(plan: PagePlan, { hasEngine, generated, scriptImports 
   const sheet = { rel: 'stylesheet', href: addresses.of(SHEET) };
   if (baked.length > 0) add(places.head, 'link', sheet);
   // Nothing else is hinted, because a reader may never scroll to a figure.
+  // A page with an import map gets no hints, since they make Firefox reject the map.
   if (script !== 'other' && !plan.hasImportMap)
     for (const name of scriptImports) add(places.head, 'link', { rel: 'modulepreload', href: addresses.of(name) });
   // Cloudflare's Rocket Loader skips a script that has this before its `src`.
