@@ -30,6 +30,7 @@ const en = {
   answer: (option: string): string => `Answer: ${option}`,
   correct: 'Correct.',
   incorrect: 'Not quite.',
+  // For the five properties of the paper's Figure 3, a lost write, a stale read and a command that ran twice.
   violation: 'Safety is violated.',
   checkerReports: 'The checker reports:',
   showAnswer: 'Show the answer',

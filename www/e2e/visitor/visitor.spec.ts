@@ -1,4 +1,5 @@
 // A seeded random visitor makes work and moves around the site. Then it closes all tabs, and must find everything in a new one.
+// Each edit adds a unique mark, such as `value_3`, which a model records. The nightly walks with even seeds use plain http.
 
 import { expect, onTestFailed, test } from 'vitest';
 import { useSite } from '../support/harness.js';

@@ -1,4 +1,7 @@
 // Exam exercises on given logs, from a seed. The analysis of docs/course/logs.md supplies every answer.
+//
+// Yes and No are equally likely. About half of the impossible logs break only the election restriction, and more than half of the
+// unsafe entries are on a majority, as in Figure 8. An entry that can be lost only after several elections is never asked about.
 
 import type { Candidacy, Impossibility, LogsAnalysis, Workshop } from '../../workshop.js';
 import { Random } from './random.js';

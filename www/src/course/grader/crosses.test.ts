@@ -1,4 +1,9 @@
 // No safe style hides a planted bug from the tests.
+//
+// Each bug is applied to each style, in the first stage where both sets of source edits apply and the style alone passes. No bug's
+// edits fit `outbox-node.js`, so that variant is left out. A pair that passes the scripted tests gets 100 random trials, unless its
+// bug is in `SAFE_BUGS`. Most safe pairs are safe because the style drops the message that the bug needs, or repeats the check that
+// it removes.
 
 import { expect, test } from 'vitest';
 import { testSample } from '../../../testing/sample.js';

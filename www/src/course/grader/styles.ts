@@ -1,5 +1,14 @@
 // A scripted test that a node's style keeps from finishing runs again, adapted to that style. The adapted run is a trial
 // of its own, so the first run keeps the steps and the hash that stored failure files have.
+//
+// The adapted run for each style:
+// - singleEntries: sends the same entries one at a time, and checks each.
+// - lateCompaction: repeats each entry as often as the node needs to compact, up to 120 times, and calls `onCompact` up to 10 times.
+// - cappedCommit: sends no `leaderCommit` past the end of a request, like the node's own leader.
+// - ownTermCommit: commits the entries of a snapshot in their own term.
+// - ignoredTerm: tells the node of a higher term that it ignored, this time in a vote reply or a RequestVote.
+// - checkQuorum: deposes the leader before its timer fires.
+// - slowApply: waits 20 times as long for the follower.
 
 import type { Obstacle, Style, Text, Trial } from './types.js';
 

@@ -1,4 +1,8 @@
-// A line can run several times in one step. A dry run finds the visit that made an event.
+// A line can run several times in one step. A dry run finds the visit that made an event:
+//
+// - for an event that raft-core emits, the last visit before the core emits it;
+// - for an applied entry, or entries sent to a follower, the visit whose variables have that index and follower;
+// - for any other event, or one that is emitted before its line, the first visit after the server got its input.
 
 import type { Cluster, EventView } from '../../engine.js';
 import type { Place } from '../../model/algorithm/anchors.js';

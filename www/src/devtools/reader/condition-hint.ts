@@ -2,6 +2,10 @@
 //
 // A debugger discards what a condition throws, and no API tells of conditions or pauses. But a condition reads Rust's names
 // through our getters, and a step with a pause takes long. Both are guesses, so the hint must be true even if they are wrong.
+//
+// The hint comes at the end of a call or a move, after `PLAYBACK_STEPS` of playback, or after a step that read an unknown member.
+// A logpoint or a false condition can get it too. A condition that is not JavaScript, or that begins with an unknown variable,
+// reads no name and gets none.
 
 /** On a busy machine, a step with a false condition takes up to 200 ms. */
 const MIN_PAUSE_MS = 500;

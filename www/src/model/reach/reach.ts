@@ -1,4 +1,7 @@
 // Who reaches whom, for everything that puts it into words: with cuts, held links, total loss and later terms.
+//
+// A held link is no partition, so the voter table and the sentences of steps count it as connected. "Why is nothing happening?" does
+// so only under manual delivery.
 
 import type { Run, RunState } from '../../engine/run.js';
 import { isMember } from '../cluster/configurations.js';
