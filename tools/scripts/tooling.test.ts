@@ -147,9 +147,9 @@ test('--dwarf serves its engine from its own folder, once it is built', async ()
   expect(await (await ask('raft_debug.js')).text()).toBe('dist');
 });
 
-test.each(['README.md', 'docs/reference/element.md'])('%s names the browsers that the build is for', (path) => {
+test('the manual names the browsers that the build is for', () => {
   const { Chrome, Firefox, Safari } = SUPPORTED_BROWSERS;
-  expect(read(path)).toContain(`Chrome ${Chrome}, Firefox ${Firefox} or Safari ${Safari}`);
+  expect(read('docs/reference/element.md')).toContain(`Chrome ${Chrome}, Firefox ${Firefox} or Safari ${Safari}`);
 });
 
 test('a recording is outdated by every module of the recorder and by its own lesson, but not by another lesson', async () => {

@@ -101,6 +101,19 @@ test.each([...READMES, 'docs/guide/install.md'])('%s names the versions of Rust 
   for (const version of [`Rust ${RUST_VERSION}`, ...nodes]) expect(readFileSync(at(file), 'utf8')).toContain(version);
 });
 
+test.each(READMES)('the headline figures of %s are those of the benchmarks', (file) => {
+  const benchmarks = readFileSync(at('docs/reference/benchmarks.md'), 'utf8');
+  const ratios = [...benchmarks.matchAll(/^\| \d+ \| [\d.]+ \| ([\d.]+) .*\| ([\d.]+) .*\|$/gm)].flatMap((row) =>
+    row.slice(1).map(Number),
+  );
+  const text = readFileSync(at(file), 'utf8');
+  expect(text).toMatch(new RegExp(`${Math.min(...ratios)} (to|到) ${Math.max(...ratios)}`));
+  for (const row of ['a failover of three servers', 'the failover with `allow`']) {
+    const size = Number(new RegExp(`^\\| ${row} \\|.* (\\d+) \\|$`, 'm').exec(benchmarks)?.[1]);
+    expect(text).toContain(`${Math.round(size / 10) * 10} kB`);
+  }
+});
+
 test('no section only points to another page', () => {
   const onlyLink = /^#+ .*\n\nSee \[[^\]]*\]\([^)]*\)\.\n(\n#|$(?!\n))/m;
   const files = manualPages().map(({ source }) => source);
