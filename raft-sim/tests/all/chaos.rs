@@ -1,7 +1,7 @@
 //! Random trouble: every seed draws a cluster and a mix of faults, the checker looks after every event, and in the end
 //! everything is healed and the cluster must work.
 //!
-//! CI runs 300 seeds of each style (`docs/chaos.md`), and `npm run test:nightly -- sweeps` 5,000. No trial may
+//! CI runs 300 seeds of each style (`docs/reference/chaos.md`), and `npm run test:nightly -- sweeps` 5,000. No trial may
 //! fail. Those of the style `full` must average 20 faults, and each of the fourteen kinds must occur in at least 5% of
 //! them. The nightly group also checks at least a thousand leaders as `--outsiders` does.
 

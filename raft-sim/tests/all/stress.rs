@@ -18,7 +18,7 @@
 //! ```
 //!
 //! A failure names its campaign and seed; `Stress::run(seed)` returns the run as a scenario. The tests also check that
-//! each campaign can detect a stall: the servers of version 1 scenarios (`docs/compatibility.md`) must fail some of its
+//! each campaign can detect a stall: the servers of version 1 scenarios (`docs/reference/compatibility.md`) must fail some of its
 //! seeds (`Stress::run_version_1`).
 
 use crate::parallel;

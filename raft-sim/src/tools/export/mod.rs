@@ -1,7 +1,7 @@
 //! Exports of a run for other tools, and traces that can be replayed.
 //!
 //! An export covers the current branch from the start of the run to the current moment. Every format is UTF-8 text.
-//! `docs/exports.md` describes them.
+//! `docs/reference/exports.md` describes them.
 
 mod chrome;
 mod history;

@@ -132,7 +132,7 @@ pub enum UndecidedReason {
 }
 
 impl Logs {
-    /// Reads one log per line, such as `S1: 1 1 2`. `docs/logs.md` lists the accepted forms.
+    /// Reads one log per line, such as `S1: 1 1 2`. `docs/course/logs.md` lists the accepted forms.
     pub fn parse(text: &str) -> Result<Self, ParseError> {
         parse::parse(text)
     }

@@ -7,7 +7,7 @@ use crate::parallel;
 use raft_sim::Action;
 
 /// The environment that shows a known limit of Paper Raft: two fast servers vote for each other, and each starts the next
-/// election before a slow third vote arrives. `docs/node.md` gives the remedies.
+/// election before a slow third vote arrives. `docs/reference/node.md` gives the remedies.
 const TWO_FAST_CANDIDATES: u64 = 368;
 
 #[test]
@@ -69,7 +69,7 @@ fn on_fast_disks_version_5_does_what_version_4_does() {
     }
 }
 
-/// Goal: the disks that `docs/node.md` names elect a leader within 20 s of a crash.
+/// Goal: the disks that `docs/reference/node.md` names elect a leader within 20 s of a crash.
 #[test]
 #[ignore = "full tier"]
 fn the_default_timeouts_serve_the_disks_that_the_manual_names() {

@@ -12,7 +12,7 @@
 //! A second set of 400 environments forces an election among unequal disks of up to 450 ms, half of them with Paper
 //! Raft. The leader crashes, stalls or leaves a follower behind, or all servers are cut off from each other for 5 s.
 //! These are compared with versions 3 and 4 only. With version 5, under 40% of the writes succeed in 4 of them. One is
-//! a known exception to the comparison: its disks are too slow for Paper Raft (`docs/node.md`), and versions 4 and 5
+//! a known exception to the comparison: its disks are too slow for Paper Raft (`docs/reference/node.md`), and versions 4 and 5
 //! both serve less than half of what version 3 does.
 //!
 //! ```sh
