@@ -448,3 +448,20 @@ test('only a post seats the servers by the sides of a partition', async () => {
   expect(placesIn(RING_STYLES.full)).toEqual(whole);
   expect(placesIn(RING_STYLES.post)).not.toEqual(whole);
 });
+
+test.each([
+  ['first-election', 3],
+  ['split-vote', 2],
+])('in %s, no message covers a vote that step %i speaks of', async (scenario, number) => {
+  using run = await openCluster({ scenario });
+  const moment = lessonFor(run)?.story.moments[number - 1];
+  if (!moment) throw new Error('the lesson has no such step');
+  moveTo(pacedRun(run), moment);
+  for (const height of [260, 300, 340]) {
+    const { servers, placement, flights } = sceneIn(stateOf(run, moment.highlight ?? []), [800, height]);
+    const votes = servers.flatMap(({ details }) => details.filter(({ kind }) => kind?.includes('revealed')));
+    const boxes = votes.flatMap(({ key }) => placement.get(key)?.spot ?? []);
+    expect(boxes).toHaveLength(servers.length);
+    expect(boxes.filter((box) => flights.some((flight) => overlap(box, flight)))).toEqual([]);
+  }
+});
