@@ -28,9 +28,9 @@ import { stageLabels } from '../baseline/labels.js';
 import { layOutInPost, minimumSize, serverPosition } from './geometry/geometry.js';
 import { layOutRoundRing } from './geometry/round-ring.js';
 import { hasLongName } from './labels/names.js';
-import { distanceTo, IMPORTANCE, overlap, placeLabels, type Size } from './labels/placement.js';
+import { distanceTo, IMPORTANCE, overlap, type Placement, placeLabels, type Size } from './labels/placement.js';
 import type { Measure } from './labels/spots.js';
-import { CLIENT_COUNT } from './marks/client-count.js';
+import { addClientCount, CLIENT_COUNT } from './marks/client-count.js';
 import { lossBox } from './marks/loss-mark.js';
 import { clearLosses } from './messages/clear-losses.js';
 import { countKey } from './messages/flights.js';
@@ -432,6 +432,20 @@ test.each([1, 2, 3, 4, 5, 6])('seed %i: nine servers and five clients are uncove
   expect(problems).toEqual([]);
 });
 
+test('if cards fill the stage, the last one makes room for the count, and is counted too', async () => {
+  using cluster = await Cluster.create({ servers: 5, seed: 3 });
+  const scene = sceneIn(stateOf(cluster, []), [374, 200]);
+  const { width, height } = scene.context.geometry;
+  const card = (key: string, y: number) => {
+    const label = { key, importance: IMPORTANCE.client, spots: () => [] };
+    return [key, { label, index: 0, spot: [{ x: width / 2, y, width, height: height / 2 }] }] as const;
+  };
+  const full = new Map([card('a', height / 4), card('b', (3 * height) / 4)]);
+  const placement = addClientCount(full as unknown as Placement, 2, [], scene.context);
+  expect(['a', 'b'].filter((key) => placement.get(key))).toEqual(['a']);
+  expect(countedIn({ ...scene, placement })).toBe(3);
+});
+
 test('only a post seats the servers by the sides of a partition', async () => {
   using cluster = await Cluster.create({ servers: 5, seed: 1 });
   const placesIn = (style: SceneState['style']) =>
@@ -461,7 +475,8 @@ test.each([
     const { servers, placement, flights } = sceneIn(stateOf(run, moment.highlight ?? []), [800, height]);
     const votes = servers.flatMap(({ details }) => details.filter(({ kind }) => kind?.includes('revealed')));
     const boxes = votes.flatMap(({ key }) => placement.get(key)?.spot ?? []);
-    expect(boxes).toHaveLength(servers.length);
+    expect(votes.length).toBeGreaterThanOrEqual(servers.length);
+    expect(votes.filter(({ key }) => !placement.get(key))).toEqual([]);
     expect(boxes.filter((box) => flights.some((flight) => overlap(box, flight)))).toEqual([]);
   }
 });
