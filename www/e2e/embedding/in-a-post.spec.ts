@@ -70,6 +70,21 @@ test.each([680, 720, PHONE_COLUMN].flatMap((width) => [FREE_PLAY, CAPTIONED].map
   },
 );
 
+test.each([
+  [PHONE_COLUMN, 'servers="15"'],
+  [680, 'scenario="figure-8" start="3" style="height: 500px"'],
+])('at %i px with %s, the wheel reaches the rows of the logs that do not fit', async (width, attributes) => {
+  const element = await open(width, attributes);
+  const lastRow = element.locator('.logs tbody tr').last();
+  await expect.poll(() => scrollers(element)).toContain('workspace cuts-logs');
+  await expect
+    .poll(async () => {
+      await wheelOver(element.locator('.workspace'));
+      return isInView(lastRow);
+    })
+    .toBe(true);
+});
+
 test.for(['.stage', '.sentence', '.logs'])('a swipe over %s scrolls the post', async (part, { skip }) => {
   skip(site.browser.browserType().name() !== 'chromium', 'only Chromium can be sent a swipe');
   const element = await open(PHONE_COLUMN, FREE_PLAY);

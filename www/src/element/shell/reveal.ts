@@ -3,6 +3,8 @@ import { dispatch } from '../../ui/view.js';
 
 /** So much of a tab's panel counts as in view, in pixels. */
 const ENOUGH = 240;
+/** The logs may reach a little way behind the tabs, since they end with padding. */
+const ABOVE_TABS = '0px 0px -30px';
 
 /**
  * In one column, the tabs lie below the logs. This scrolls the Sandbox to each tab that the user opens, and back to the
@@ -22,6 +24,11 @@ export function revealOpenedTabs(container: HTMLElement): void {
   new IntersectionObserver(onChange, { root: workspace, rootMargin: '0px 0px -40px' }).observe(panels);
   // Inside another page, the user can scroll the column only after something in it was revealed, and until it is back at the top.
   workspace.addEventListener('scroll', () => workspace.classList.toggle('is-scrolled', workspace.scrollTop > 0));
+  // It can also be scrolled while the logs do not fit.
+  const logs = container.querySelector('.logs');
+  const onLogs = (entries: IntersectionObserverEntry[]): void =>
+    void workspace.classList.toggle('cuts-logs', (entries.at(-1)?.intersectionRatio ?? 1) < 1);
+  if (logs) new IntersectionObserver(onLogs, { root: workspace, rootMargin: ABOVE_TABS, threshold: 1 }).observe(logs);
   container.addEventListener(COMMAND_EVENT, (event) => {
     const isAction = (event.target as Element).closest('.tools, [data-shows-cluster]') !== null;
     if (isAction && isTabInView && workspace.scrollTop > stage.clientHeight / 2) workspace.scrollTop = 0;
