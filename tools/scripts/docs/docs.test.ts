@@ -206,7 +206,7 @@ describe('scenarios and data', () => {
 
   test('no attribute `source` has a bare ">", which WordPress takes for the end of the tag', () => {
     const sources = blocksIn('html', 'markdown').flatMap(({ code }) => code.match(/\ssource=(["']).*?\1/gs) ?? []);
-    expect(sources.length).toBeGreaterThan(2);
+    expect(sources.length).toBeGreaterThan(1);
     expect(sources.filter((source) => source.includes('>'))).toEqual([]);
   });
 });

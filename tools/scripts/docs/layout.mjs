@@ -57,7 +57,8 @@ export function forwardingPage(file, pages, { '': address, ...moved }) {
   const successor = /** @type {ManualPage} */ (pages.find((page) => page.file === address.split('#')[0]));
   const heading = successor.language === 'zh' ? '本页已移动' : 'This page has moved';
   const link = `<a id="successor" href="${escapeHtml(address)}">${escapeHtml(successor.title)}</a>`;
-  return layout({ entry: { ...successor, file }, pages, content: `<h1>${heading}</h1>\n<p>${link}</p>`, moved });
+  const title = `${successor.title} (${heading})`;
+  return layout({ entry: { ...successor, file, title }, pages, content: `<h1>${heading}</h1>\n<p>${link}</p>`, moved });
 }
 
 /**

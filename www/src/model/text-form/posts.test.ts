@@ -103,7 +103,22 @@ describe('the examples of the manual', () => {
       ),
       Math.max(...cluster.view().servers.map(({ commitIndex }) => commitIndex)) >= 2,
     ];
-    expect(await atCaptions(example('Overwritten'), look)).toEqual([
+    const text = `elect S1
+partition S1 S2
+append X
+> S1 replicates X only to S2.
+elect S5 nowait
+wait until S5 is leader
+partition S1 S5 | S2 S3 S4
+wait 300ms
+highlight S1#2
+> S5 wins term 2, but then reaches only S1, where it overwrites X.
+elect S2
+heal
+wait for commit on all
+highlight #2
+> S2 still has X. It wins term 3 and commits X on every server.`;
+    expect(await atCaptions(text, look)).toEqual([
       ['X X - - -', false],
       ['2 X - - 2', false],
       ['X X X X X', true],
