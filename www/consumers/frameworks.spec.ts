@@ -1,4 +1,4 @@
-// A figure whose attributes are the props of a real React, Vue or Svelte component.
+// A figure whose attributes are the props of a real React, Preact, Vue or Svelte component.
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { RaftPlayground } from '../src/raft-playground.js';
@@ -16,6 +16,7 @@ declare global {
 const TOOLS = [
   'react@19.2.9',
   'react-dom@19.2.9',
+  'preact@10.29.8',
   'vue@3.5.49',
   'svelte@5.65.0',
   '@mdx-js/mdx@3.1.1',
@@ -94,6 +95,17 @@ describe.for(['React', 'Vue', 'Svelte'])('%s', (framework) => {
     await expect.poll(() => figure.getAttribute('lang')).toBeNull();
     expect(problems).toEqual([]);
   });
+});
+
+test('in Preact, a prop that is null or has gone leaves no attribute', { tags: 'quick' }, async () => {
+  const first = { ...FIGURE, autoplay: null, seed: null, loop: '', controls: 'none', start: 1 };
+  const { figure, problems, change } = await open('Preact', first);
+  const present = () =>
+    figure.evaluate((it) => ['autoplay', 'seed', 'loop', 'controls', 'start'].filter((name) => it.hasAttribute(name)));
+  await expect.poll(present).toEqual(['loop', 'controls', 'start']);
+  await change({ controls: undefined });
+  await expect.poll(present).toEqual([]);
+  expect(problems).toEqual([]);
 });
 
 test('React gives the element the options of a block from the remark plugin', { tags: 'quick' }, async () => {

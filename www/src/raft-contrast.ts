@@ -1,7 +1,7 @@
 import { languageOf } from './element/attributes.js';
 import { Controller } from './element/controller.js';
 import { showLoadFailure } from './element/load-failure.js';
-import { defineProperties, takeEarlyValues } from './element/properties.js';
+import { defineProperties } from './element/properties.js';
 import { json } from './engine/arguments.js';
 import type { BaselineRun } from './engine/baseline-run.js';
 import type { ContrastCluster } from './engine/contrast.js';
@@ -12,7 +12,6 @@ import type { RaftMoment } from './raft-playground.js';
 const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
 
 const OBSERVED_ATTRIBUTES = ['scenario', 'variant', 'start', 'end', 'layout', 'lang', 'highlight', 'main-view'];
-const ATTRIBUTES = [...OBSERVED_ATTRIBUTES, 'theme', 'speed'];
 
 const LESSON: FigureOptions = {
   show: 'ring history',
@@ -91,10 +90,8 @@ export class RaftContrast extends Base {
       else if (type === 'step') this.dispatchEvent(new Event('raft-step'));
     },
   });
-  readonly #earlyValues = takeEarlyValues(this, ATTRIBUTES);
 
   connectedCallback(): void {
-    Object.assign(this, Object.fromEntries(this.#earlyValues.splice(0)));
     this.#start();
   }
 
@@ -192,7 +189,7 @@ export class RaftContrast extends Base {
   }
 }
 
-defineProperties(RaftContrast, ATTRIBUTES);
+defineProperties(RaftContrast, ['lang']);
 
 /** If a page loads two versions, the first one defines the element. */
 if (globalThis.customElements && !customElements.get('raft-contrast')) {

@@ -1,10 +1,8 @@
 // The public interface of both elements (docs/reference/element.md). Pages in the wild rely on every name here.
 
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { dist } from '../../../tools/scripts/build/paths.mjs';
 import { contrast as zhContrast } from '../../src/i18n/zh/contrast.js';
 import { position } from '../support/element.js';
 import { useSite } from '../support/harness.js';
@@ -305,26 +303,21 @@ test.each([
   expect(problems).toEqual([]);
 });
 
-test('every documented attribute has a property that writes it', QUICK, async () => {
-  const manifest = JSON.parse(readFileSync(join(dist, 'custom-elements.json'), 'utf8'));
-  const elements: { tagName?: string; attributes: { name: string }[] }[] = manifest.modules.flatMap(
-    ({ declarations }: { declarations: unknown[] }) => declarations,
-  );
-  const pairs = elements.flatMap(({ tagName, attributes }) =>
-    tagName ? attributes.map(({ name }) => [tagName, name] as const) : [],
-  );
-  expect(pairs).toContainEqual(['raft-contrast', 'speed']);
+test('a field with the name of an attribute stays a field, also in a subclass', QUICK, async () => {
   const { page } = await embed('');
-  const written = await page.evaluate(
-    (all) =>
-      all.map(([tag, name]) => {
-        const element = document.createElement(tag);
-        const values = [true, false, '', null, 3, undefined, 'false'];
-        return [tag, name, values.map((value) => Object.assign(element, { [name]: value }).getAttribute(name))];
-      }),
-    pairs,
-  );
-  expect(written).toEqual(pairs.map((pair) => [...pair, ['', null, '', null, '3', null, 'false']]));
+  const result = await page.evaluate(() => {
+    const Playground = customElements.get('raft-playground') as new () => Playground;
+    class Recording extends Playground {
+      constructor() {
+        super();
+        Object.assign(this, { moves: [], loop: 3 });
+      }
+    }
+    customElements.define('recording-figure', Recording);
+    const element = document.createElement('recording-figure');
+    return [Reflect.get(element, 'moves'), Reflect.get(element, 'loop'), element.getAttributeNames()];
+  });
+  expect(result).toEqual([[], 3, []]);
 });
 
 test('only a function replaces the method highlight, also that of a subclass', QUICK, async () => {
@@ -356,15 +349,10 @@ test('a page can add a method with the name of an attribute', async () => {
   expect(result).toEqual(['started', null]);
 });
 
-test('properties that are assigned before the element is defined take effect', async () => {
-  const early =
-    "Object.assign(document.querySelector('raft-playground'), { highlight: 'S2', height: 333, loop: false })";
-  const { element, problems } = await embed(
-    `<raft-playground show="ring" loop></raft-playground><script>${early}</script>`,
-  );
+test('a highlight that is assigned before the element is defined takes effect', async () => {
+  const early = "Object.assign(document.querySelector('raft-playground'), { highlight: 'S2' })";
+  const { element, problems } = await embed(`<raft-playground show="ring"></raft-playground><script>${early}</script>`);
   await element.locator('.server.highlighted[data-server="2"]').waitFor();
-  await expect.poll(() => element.getAttribute('loop')).toBeNull();
-  await expect.poll(async () => (await element.boundingBox())?.height).toBe(333);
   await element.evaluate((node: Playground) => node.highlight('S1'));
   await element.locator('.server.highlighted[data-server="1"]').waitFor();
   expect(problems).toEqual([]);

@@ -1,10 +1,16 @@
 // Properties that write an element's attributes, for the props of React, Vue and Svelte.
 //
-// Those frameworks assign a prop if the element has a member of that name, and otherwise write it as an attribute. So without
+// A framework assigns a prop if the element has a member of that name, and otherwise writes it as an attribute. So without
 // a property, Vue would write `autoplay="false"`, and React would assign `highlight` over the method.
 // The properties are not declared in the types, because a subclass may have a method or a field of the same name.
 
-/** Gives the class a property for each attribute, unless it has a method of that name. */
+/**
+ * Whether the page uses Vue or Svelte, which write a boolean as text unless the element has a property for it.
+ * Other pages must not get such properties: Preact would assign `""` for a prop that is `null`, and so turn it on.
+ */
+export const writesBooleansAsText = (): boolean => '__VUE__' in globalThis || '__svelte' in globalThis;
+
+/** Gives the class a property for each of these attributes that has none yet. */
 export function defineProperties({ prototype }: { prototype: HTMLElement }, attributes: readonly string[]): void {
   for (const name of attributes.filter((name) => !Object.hasOwn(prototype, name)))
     Object.defineProperty(prototype, name, {
@@ -14,7 +20,7 @@ export function defineProperties({ prototype }: { prototype: HTMLElement }, attr
         return Reflect.get(HTMLElement.prototype, name, this) ?? this.getAttribute(name);
       },
       set(this: HTMLElement, value: unknown): void {
-        // A page may add a method of that name, as the console API does with `servers`.
+        // A page may add a method of that name.
         if (typeof value === 'function') shareWithAttribute(this, name, value);
         else writeAttribute(this, name, value);
       },

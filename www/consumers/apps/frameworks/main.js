@@ -1,6 +1,7 @@
 // The tests choose the framework, and whether it is mounted before the element is defined.
 const FRAMEWORKS = {
   React: () => import('./react.js'),
+  Preact: () => import('./preact.js'),
   Vue: () => import('./vue.js'),
   Svelte: () => import('./svelte.js'),
 };
