@@ -1,6 +1,6 @@
 // An author's notes and the option `hide`, in a page.
 
-import type { Page } from 'playwright-core';
+import type { Page, Route } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { openPost } from '../support/baked-post.js';
@@ -64,11 +64,21 @@ test.each(['rows', 'ring'])('without the code for notes, "%s" plays and says tha
   const box = await figure(page).boundingBox();
   await page.route(NOTE_CODE, (route) => route.abort());
   await page.addScriptTag({ type: 'module', url: 'raft-playground.js' });
-  await expect.poll(() => page.locator('.notice').textContent()).toContain('notes are missing');
+  await expect.poll(() => page.locator('.run-status').textContent()).toContain('Notes are missing');
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect.poll(() => page.locator('p.caption').textContent()).toBe('S1 sends the entry.');
-  await expect.poll(() => page.locator('.notice').textContent()).toContain('notes are missing');
+  await expect.poll(() => page.locator('.run-status').textContent()).toContain('Notes are missing');
   await expect.poll(() => figure(page).boundingBox()).toEqual(box);
+});
+
+test.each(['rows', 'ring'])('the poster of "%s" stays until the code for notes has arrived', async (view) => {
+  const page = await openPost(site, `show ${view} caption\n${STORY}`, 680, '');
+  const held = new Promise<Route>((resolve) => void page.route(NOTE_CODE, resolve, { times: 1 }));
+  await page.addScriptTag({ type: 'module', url: 'raft-playground.js' });
+  const request = await held;
+  await expect.poll(() => page.locator('.raft-poster text:visible', { hasText: '<b>leads</b>' }).count()).toBe(1);
+  await request.continue();
+  await expect.poll(() => drawn(page, '<b>leads</b>')).toBe(1);
 });
 
 const openEmbed = async (options: Record<string, string>) =>

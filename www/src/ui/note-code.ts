@@ -1,7 +1,7 @@
 import type { Run } from '../engine/run.js';
 import type { CoreStrings } from '../i18n/index.js';
 import { displayOf } from '../model/figure/display.js';
-import { type Highlight, targetsOf } from '../model/figure/highlight.js';
+import { targetsOf } from '../model/figure/highlight.js';
 import { hasNotes } from '../model/figure/notes.js';
 import type { PanelContext } from './panel.js';
 
@@ -14,7 +14,6 @@ export class NoteCode<Code extends object> {
   readonly #load: () => Promise<Code>;
   #code: Code | 'loading' | 'failed' | undefined;
   #runWithoutNotes: Run | undefined;
-  #reportedAt: Highlight | undefined;
 
   constructor(context: PanelContext<CoreStrings>, load: () => Promise<Code>) {
     this.#context = context;
@@ -28,7 +27,6 @@ export class NoteCode<Code extends object> {
   /** The code, once it has arrived. The download begins if any caption of the run has a note, or the current highlight does. */
   read(run: Run): Code | undefined {
     if (!this.#code && this.#isNeeded(run)) void this.#download();
-    if (this.#code === 'failed') this.#reportFailure();
     return typeof this.#code === 'object' ? this.#code : undefined;
   }
 
@@ -38,15 +36,6 @@ export class NoteCode<Code extends object> {
     return targetsOf(this.#context.store.state.highlight, 'note').length > 0;
   }
 
-  /** The reader's next command removes a notice, so each caption with a note repeats it. */
-  #reportFailure(): void {
-    const { store, t } = this.#context;
-    const { highlight } = store.state;
-    if (highlight === this.#reportedAt) return;
-    if (!this.#reportedAt || targetsOf(highlight, 'note').length > 0) store.say(t.figure.notesMissing, true);
-    this.#reportedAt = highlight;
-  }
-
   async #download(): Promise<void> {
     this.#code = 'loading';
     try {
@@ -54,6 +43,7 @@ export class NoteCode<Code extends object> {
     } catch {
       this.#code = 'failed';
     }
+    this.#context.store.set({ areNotesMissing: this.#code === 'failed' });
     this.#context.invalidate();
   }
 }
