@@ -164,6 +164,19 @@ test("Auto traffic's first request ends the narration of the move before it, and
   expect(sentenceOf(store)).toMatch(/^You paused S1\./);
 });
 
+test("a read's answer goes when Auto traffic writes again", async () => {
+  const store = await openSandbox();
+  store.set({ traffic: true });
+  play(store, 400);
+  store.set({ traffic: false });
+  COMMANDS.act(store, { type: 'clientRead', client: 'B', key: 'x' });
+  play(store, 400);
+  expect(sentenceOf(store)).toMatch(/^Read x: /);
+  store.set({ traffic: true });
+  play(store, 1_000);
+  expect(sentenceOf(store)).toBe('');
+});
+
 test("an action from the console is the user's, and a later one of the script ends its narration", async () => {
   const script = [{ atMs: 1_000, do: { type: 'crash', server: 1 } }];
   const scenario = { version: 5, id: 'own', title: { en: 'Own' }, cluster: { servers: 5 }, script };

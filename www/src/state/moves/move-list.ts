@@ -22,6 +22,9 @@ interface MoveList {
 }
 
 const lists = new WeakMap<Cluster, MoveList[]>();
+/** A read is narrated for as long as this many requests of Auto traffic take. */
+const AUTO_REQUESTS_AFTER_READ = 2;
+
 /** Finding a refusal replays a part of the run. */
 const withRefusals = new WeakMap<PostMove, PostMove>();
 
@@ -57,11 +60,20 @@ export function moveToNarrate(run: Cluster): PostMove | null {
   const markers = markersOf(run);
   const traffic = markers.find((one) => one.event === 'acted' && !isUserAction(one));
   if (traffic && traffic.step > lastStepOf(move) && traffic.step <= step) return null;
+  if (traffic && isOutdatedRead(move, markers, step)) return null;
   const action = markers.findLast((one) => one.step === move.step + 1 && isUserAction(one));
   if (action && isScripted(run, action)) return null;
   const told = withRefusals.get(move) ?? withRefusal(run, move);
   withRefusals.set(move, told);
   return told;
+}
+
+/** Auto traffic goes on writing, so the answer to a read would soon look stale. */
+function isOutdatedRead(move: PostMove, markers: readonly Marker[], step: number): boolean {
+  if (!move.actions.every(({ type }) => type === 'clientRead')) return false;
+  const isLater = (one: Marker) => one.step > lastStepOf(move) && one.step <= step;
+  const requests = markers.filter((one) => one.event === 'acted' && isLater(one) && !isUserAction(one));
+  return requests.length > AUTO_REQUESTS_AFTER_READ;
 }
 
 /** Whether no step has followed that move, apart from the first request of a membership change. */
