@@ -43,6 +43,6 @@ test('every file that listens to keys checks for a composition', () => {
     const text = readFileSync(at(file), 'utf8');
     return /(Listener\('|@)keydown/.test(text) && !text.includes('isComposing(event)');
   });
-  // These pass their keys on to `Shell.press` and `stopHandledKey`.
-  expect(unchecked.map((file) => basename(file)).sort()).toEqual(['controller.ts', 'playground.ts']);
+  // These pass their keys on to `Shell.press`, the cursor of the logs and `stopHandledKey`.
+  expect(unchecked.map((file) => basename(file)).sort()).toEqual(['controller.ts', 'logs.ts', 'playground.ts']);
 });
