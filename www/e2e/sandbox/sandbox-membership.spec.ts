@@ -189,3 +189,11 @@ test('on a phone, a caption without a voter table gives its room back to the rin
   await element.locator('.voter-table').waitFor({ state: 'detached' });
   await expect.poll(serverWidth).toBeGreaterThanOrEqual(usual);
 });
+
+test('on a phone, a caption about a removed candidate has the voter table with its voters', async () => {
+  const options = { viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' } as const;
+  const element = await ready((await site.visit('#scenario=removed-server-disrupts', options)).page);
+  await element.evaluate((node: RaftPlayground) => node.goTo(2));
+  await expect.poll(() => element.locator('.voter-table').textContent()).toContain('S4 lacks entry 2');
+  await expect.poll(() => element.locator('.ring').textContent()).toContain('1 of 4 votes');
+});

@@ -28,7 +28,15 @@ import { stageLabels } from '../baseline/labels.js';
 import { layOutInPost, minimumSize, serverPosition } from './geometry/geometry.js';
 import { layOutRoundRing } from './geometry/round-ring.js';
 import { hasLongName } from './labels/names.js';
-import { distanceTo, IMPORTANCE, overlap, type Placement, placeLabels, type Size } from './labels/placement.js';
+import {
+  distanceTo,
+  IMPORTANCE,
+  overlap,
+  type Placement,
+  placeLabels,
+  type Size,
+  touches,
+} from './labels/placement.js';
 import type { Measure } from './labels/spots.js';
 import { addClientCount, CLIENT_COUNT } from './marks/client-count.js';
 import { lossBox } from './marks/loss-mark.js';
@@ -430,6 +438,36 @@ test.each([1, 2, 3, 4, 5, 6])('seed %i: nine servers and five clients are uncove
     }
   }
   expect(problems).toEqual([]);
+});
+
+test.each([5, 6, 7, 8, 9])('with %i servers on two islands, no term lies in the gap', async (servers) => {
+  using cluster = await Cluster.create({ servers, seed: 1 });
+  const ids = Array.from({ length: servers }, (_, i) => i + 1);
+  const minority = ids.slice(1, Math.ceil(servers / 2));
+  cluster.partition([minority, ids.filter((id) => !minority.includes(id))]);
+  const state = stateOf(cluster, [], { style: RING_STYLES.full, isFreePlay: true });
+  for (const size of [
+    { width: 374, height: 400 },
+    { width: 743, height: 448 },
+  ]) {
+    const geometry = layOutRoundRing(planOf(state, size, [], [], 0));
+    const scene = buildScene(state, { geometry, t: en, measure, controls: [], heal: null });
+    const terms = scene.servers.flatMap(({ tags }) => tags.flatMap(({ key }) => scene.placement.get(key)?.spot ?? []));
+    expect(terms).toHaveLength(servers);
+    expect(terms.filter((box) => touches(geometry.walls, box, 4))).toEqual([]);
+  }
+});
+
+test('a narrow Sandbox has cards for the two latest clients, and counts the others', async () => {
+  using cluster = await Cluster.create({ servers: 5, seed: 3 });
+  cluster.runUntil({ type: 'leader' });
+  cluster.advance(100);
+  for (const name of 'abcd') cluster.client(name).put('order:1042', name);
+  const state = stateOf(cluster, [], { style: RING_STYLES.full, isFreePlay: true });
+  const geometry = layOutRoundRing(planOf(state, { width: 374, height: 240 }, [], [], 0));
+  const scene = buildScene(state, { geometry, t: en, measure, controls: [], heal: null });
+  expect(scene.clients.map(({ key }) => key.split(' ')[1])).toEqual(['c', 'd']);
+  expect(countedIn(scene)).toBe(2);
 });
 
 test('if cards fill the stage, the last one makes room for the count, and is counted too', async () => {
