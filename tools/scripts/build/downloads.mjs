@@ -85,7 +85,16 @@ export const SITE_CHUNKS = [
   },
   { name: 'common', test: COMMON },
   // What a page loads while its figures are far from the viewport.
-  { name: 'element', test: anyModule('element/attributes', 'element/controller', 'element/load-failure', 'ui/sheet') },
+  {
+    name: 'element',
+    test: anyModule(
+      'element/attributes',
+      'element/controller',
+      'element/load-failure',
+      'element/properties',
+      'ui/sheet',
+    ),
+  },
   // It requests a figure's recorded run while the view is still downloading.
   { name: 'built-in-runs', test: anyModule(BUILT_IN_RUNS) },
   // The shell and the views of every figure.
