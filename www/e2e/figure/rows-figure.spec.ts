@@ -163,7 +163,7 @@ test('a dark figure prints in the light colours', { tags: 'chromium' }, async ()
 });
 
 test('a figure of the manual has the height of its story', async () => {
-  const { page, problems } = await site.visit('docs/element.html#the-rows-view');
+  const { page, problems } = await site.visit('docs/first-figure.html');
   const example = page.locator('raft-playground[baked-size]').first();
   await example.scrollIntoViewIfNeeded();
   const [reserved] = /\d+/.exec((await example.getAttribute('baked-size')) ?? '') ?? [];
