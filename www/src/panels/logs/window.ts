@@ -133,9 +133,9 @@ export class LogWindow {
 
   /** Moves the scrollbar to the window, if they differ. */
   placeScrollbar(scroller: Element): void {
-    const { axis, hasOverviews } = this.#ruling;
-    // When the logs shrink, the browser reports its clamping late, and that must not count as the user's scrolling.
-    const isClamped = hasOverviews && this.#scrollPx > travelOf(axis, this.columnPx);
+    const { axis } = this;
+    // When the columns get shorter, the browser reports its clamping late, and that must not count as the user's scrolling.
+    const isClamped = this.#scrollPx > travelOf(axis, this.columnPx);
     if (!isClamped && firstAt(axis, this.#scrollPx, this.columnPx) === this.#first) return;
     scroller.scrollLeft = scrollAt(axis, this.#first, this.columnPx);
     this.#scrollPx = scroller.scrollLeft;
