@@ -29,7 +29,9 @@ const TEXTS = EXAMPLE_FILES.flatMap(blocksOf)
   .filter(({ language, code }) => language === 'raft' && !/^\s*[{#]|^scenario /m.test(code))
   .filter(({ code }, at, all) => all.findIndex((other) => other.code === code) === at)
   // Captions and titles are the author's words, so they keep the names that they have.
-  .map(({ where, code }) => [where, without(code, 'title|show|allow|lang').replace(/^>.*/gm, '> Look.')] as const);
+  .map(
+    ({ where, code }) => [where, without(code, 'title|show|allow|controls|lang').replace(/^>.*/gm, '> Look.')] as const,
+  );
 
 function without(text: string, commands: string): string {
   return text.replace(new RegExp(`^(${commands})\\b.*`, 'gm'), '');
