@@ -13,7 +13,8 @@ import { Project } from './support/project.js';
 
 const solution = (stage: number) => readFileSync(at(`content/solutions/stage-${stage}.js`), 'utf8');
 const example = (language: string, text: string) =>
-  blocksOf('docs/course/build.md').find((block) => block.language === language && block.code.includes(text))?.code ?? '';
+  blocksOf('docs/course/build.md').find((block) => block.language === language && block.code.includes(text))?.code ??
+  '';
 /** The solution of stage 1, with a statement at the start of `onMessage`. */
 const withStatement = (statement: string) => solution(1).replace('onMessage(from, message) {', `$&\n${statement}`);
 

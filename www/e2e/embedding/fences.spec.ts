@@ -11,7 +11,9 @@ type Figure = HTMLElementTagNameMap['raft-playground'];
 
 const site = useSite();
 const STORY =
-  /```raft\n([^`]+)```/.exec(readFileSync(new URL('../../../docs/reference/text-form.md', import.meta.url), 'utf8'))?.[1] ?? '';
+  /```raft\n([^`]+)```/.exec(
+    readFileSync(new URL('../../../docs/reference/text-form.md', import.meta.url), 'utf8'),
+  )?.[1] ?? '';
 
 const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 const fence = (text: string): string => `<pre><code class="language-raft">${escaped(text)}</code></pre>`;
