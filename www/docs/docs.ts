@@ -43,7 +43,8 @@ dialog.addEventListener('keydown', (event) => {
 const pages = document.querySelector('#pages') as HTMLElement;
 pages.scrollTop = (pages.querySelector<HTMLElement>('[aria-current]')?.offsetTop ?? 0) - pages.clientHeight / 2;
 
-followMovedHeading();
+// If the address is replaced while the page still loads, Back sometimes fails in Firefox.
+addEventListener('load', () => setTimeout(followMovedHeading));
 addEventListener('hashchange', followMovedHeading);
 
 /** The old address is replaced, so that Back does not return to it. */
