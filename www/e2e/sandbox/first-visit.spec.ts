@@ -100,11 +100,18 @@ test('Undo takes back an interrupted search on a new branch, and keeps the write
   const { step } = await position(element);
   await openPanel(element, 'breakpoints');
   await element.getByRole('button', { name: /^Add( breakpoint)?$/ }).click();
-  await element.evaluate((node: Playground) => node.addEventListener('step', () => node.pause(), { once: true }));
+  await element.evaluate((node: Playground) => {
+    const interrupt = () => {
+      node.pause();
+      node.dataset.interrupted = '';
+    };
+    node.addEventListener('step', interrupt, { once: true });
+  });
   await element
     .getByRole('button', { name: /^Run to next/ })
     .first()
     .click();
+  await expect.poll(() => element.getAttribute('data-interrupted')).toBe('');
   await expect.poll(async () => (await position(element)).step).toBeGreaterThan(step);
   const searched = (await position(element)).step;
   await page.keyboard.press('Control+z');
