@@ -181,7 +181,7 @@ test.for([
           await page.keyboard.press('Enter');
         } else await page.keyboard.press('ArrowRight');
         await expectStep(page, run, i + 1, language);
-        expect.soft(await outOfView(page, together), `${name}, step ${i + 1}`).toEqual([]);
+        await expect.poll(() => outOfView(page, together), { message: `${name}, step ${i + 1}` }).toEqual([]);
       }
     };
     for (const id of core) {
