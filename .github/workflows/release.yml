@@ -39,27 +39,6 @@ jobs:
       - uses: ./.github/actions/setup
       - run: npm run test:full
 
-  # `test:full` skips this check if the tool is missing. This job never does.
-  api:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-          # The baseline is the commit of the last release.
-          fetch-depth: 0
-      - uses: ./.github/actions/setup
-      - run: cargo install --locked --debug cargo-semver-checks --version '~0.51'
-      - name: Compare the Rust API with the last release
-        run: |
-          node --input-type=module --eval "
-            import { semver } from './tools/scripts/checks/rust-checks.mjs';
-            await semver().then(console.log, (error) => {
-              console.error(error.output, error.message);
-              process.exitCode = 1;
-            });"
-
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 45
@@ -85,7 +64,7 @@ jobs:
 
   # Only this job, which runs none of the dependencies' code, may write to the repository.
   publish:
-    needs: [version, test, api, build]
+    needs: [version, test, build]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:

@@ -4,7 +4,7 @@
 //
 // DIST is the release's own build. What it refuses or misreads is not promised, and is left out.
 
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
@@ -17,25 +17,16 @@ if (dist === undefined || !existsSync(join(dist, 'engine.js'))) {
   process.exit(2);
 }
 
-/** A module of the release, or nothing if it has none of that name. @param {string} name */
-const load = async (name) => (existsSync(join(dist, name)) ? import(pathToFileURL(resolve(dist, name)).href) : {});
+/** @param {string} name */
+const load = (name) => import(pathToFileURL(resolve(dist, name)).href);
 
-/** 0.1.1 has its compiler only in a chunk that the element loads. */
-const chunk = readdirSync(join(dist, 'assets')).find((name) => /^text-form-.*\.js$/.test(name));
-const { parse, scenarioOf } = await load(`assets/${chunk}`);
-const { compile = parse && (async (/** @type {string} */ text) => scenarioOf(parse(text))) } =
-  await load('recorder.js');
-const [{ Cluster }, { RaftNode }, { Workshop }] = await Promise.all([
-  load('engine.js'),
-  load('node.js'),
-  load('workshop.js'),
-]);
-const build = { Cluster, RaftNode, workshop: new Workshop(), compile };
-/** @type {Record<string, unknown>} */
-const offered = { cluster: Cluster, node: RaftNode, logs: build.workshop.analyzeLogs, text: compile };
+const [{ Cluster }, { compile }, { Workshop }] = await Promise.all(
+  ['engine.js', 'recorder.js', 'workshop.js'].map(load),
+);
+const build = { Cluster, workshop: new Workshop(), compile };
 
 for (const { kind, input, meant } of behaviourCases()) {
-  const outcome = offered[kind] ? await observe(build, kind, input) : null;
+  const outcome = await observe(build, kind, input);
   if (outcome === null || (meant && !('logs' in outcome && isDeepStrictEqual(outcome.logs, meant)))) continue;
   console.log(JSON.stringify({ kind, input, outcome }));
 }

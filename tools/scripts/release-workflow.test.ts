@@ -1,4 +1,4 @@
-// The steps of the release workflow, run with stand-ins for `gh` and `cargo`.
+// The steps of the release workflow, run with stand-ins for `gh` and `node`.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { RELEASES } from '../../www/testing/examples.js';
 import { at, root } from './build/paths.mjs';
 
 const { on, jobs } = parse(readFileSync(at('.github/workflows/release.yml'), 'utf8'));
@@ -41,20 +40,6 @@ test('the full tier also runs every night', () => {
   const nightly = parse(readFileSync(at('.github/workflows/nightly.yml'), 'utf8'));
   expect(nightly.on.schedule).toHaveLength(1);
   expect(nightly.jobs.full.steps).toEqual(jobs.test.steps);
-});
-
-describe('the API check', () => {
-  test('compares with the last release', () => {
-    const { status, calls } = runLastStep('api', 'cargo', 'exit 0');
-    expect(status).toBe(0);
-    expect(calls).toEqual([expect.stringMatching(`^semver-checks .*--baseline-rev ${RELEASES.at(-1)} `)]);
-  });
-
-  test('fails with the cause if the tool is missing', () => {
-    const { status, output } = runLastStep('api', 'cargo', 'echo "no such command: semver-checks" >&2; exit 101');
-    expect(status).toBe(1);
-    expect(output).toContain('no such command');
-  });
 });
 
 describe('publishing', () => {

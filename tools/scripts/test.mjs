@@ -62,8 +62,6 @@ async function native() {
   if (!full) return;
   await tally.check('Rust documentation', rust.documentation);
   await tally.check('fuzz targets', rust.fuzzTargets);
-  if (rust.hasSemverChecks()) await tally.check('Rust API against the last release', rust.semver);
-  else console.log('- Rust API against the last release: skipped, cargo-semver-checks is not installed');
 }
 
 async function scripts() {

@@ -1,4 +1,4 @@
-// Runs the examples of the docs: today's, and those of earlier releases.
+// Runs the examples of the manual, and reads what the releases stored.
 
 import { readFileSync } from 'node:fs';
 
@@ -53,21 +53,4 @@ export function rows(release: Release, name: string) {
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line));
-}
-
-/**
- * The code of a release's examples, one after the other: `example('172bb09', 'README.md', 2, 3)`.
- * A page of the manual is `docs/NAME.md`, whichever folder the release had it in.
- */
-export function example(release: Release, file: string, ...numbers: number[]): string {
-  const sections = fixture(release, 'examples.md')
-    .replace(/^## docs\/\w+\//gm, '## docs/')
-    .split('\n## ');
-  const codeOf = (number: number): string => {
-    const section = sections.find((text) => text.startsWith(`${file} ${number}\n`));
-    const code = /^```\w+\n(.*)^```$/ms.exec(section ?? '')?.[1];
-    if (code === undefined) throw new Error(`${release} has no example ${number} in ${file}`);
-    return code;
-  };
-  return numbers.map(codeOf).join('');
 }

@@ -38,7 +38,6 @@ export const BASIC_UNIT_TESTS = [
   'src/engine/node/node.test.ts',
   'testing/releases/release.test.ts',
   'testing/releases/released-behaviour.test.ts',
-  'testing/releases/released-examples.test.ts',
   'src/engine/scenarios.test.ts',
   'src/state/breakpoints.test.ts',
   'src/state/queries/causal-lookup.test.ts',

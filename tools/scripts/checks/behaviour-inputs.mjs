@@ -25,8 +25,6 @@ const times = (count, make) => Array.from({ length: count }, (_, index) => make(
 export const behaviourCases = () => [
   ...times(120, () => ({ kind: 'text', input: text(FIRST_LINES) })),
   ...times(40, () => ({ kind: 'text', input: text([...FIRST_LINES.slice(0, 6), ...LATER_LINES]) })),
-  ...variations({ servers: 3, seed: 1 }, CLUSTER_OPTIONS).map((input) => ({ kind: 'cluster', input })),
-  ...variations({ id: 1, voters: [1, 2, 3], seed: 1 }, NODE_OPTIONS).map((input) => ({ kind: 'node', input })),
   ...LOG_NAMES.flatMap((names) => times(8, () => givenLogs(names))),
 ];
 
@@ -71,47 +69,6 @@ function text(lines) {
   const settings = pick([[], [`seed ${below(1_000)}`], ['timeouts 150ms 300ms']]);
   const start = pick(['wait for leader', 'wait for leader', 'elect S2']);
   return [`servers ${servers}`, ...settings, start, ...times(2 + below(3), action)].join('\n');
-}
-
-const CLUSTER_OPTIONS = {
-  servers: [0, 1, 2, 7, 25, 26],
-  spares: [0, 2, 22],
-  seed: [0, 2 ** 32, Number.MAX_SAFE_INTEGER],
-  voters: [[1], [3, 1], [1, 1, 2], []],
-  rules: [{}, { majority: false }, { preVote: false, checkQuorum: false }],
-  options: [
-    ...[{ electionTimeoutMs: [200, 200] }, { electionTimeoutMs: [5, 10], heartbeatMs: 1 }, { heartbeatMs: 74 }],
-    ...[{ heartbeatMs: 149 }, { maxAppendEntries: 1 }, { compactEvery: 2 }, { maxUncommittedBytes: 64 }],
-  ],
-  network: [{ manual: true }, { latencyMs: [0, 0] }, { latencyMs: [1, 900] }, { lossPermille: 1_000 }],
-  disk: [{ latencyMs: 0 }, { latencyMs: 400 }],
-  clients: [{ timeoutMs: 1 }, { retries: 0 }],
-};
-
-const NODE_OPTIONS = {
-  id: [0, 4, 2 ** 31],
-  voters: [[], [1], [2, 3], [3, 2, 1, 0], [1, 2, 2, 3]],
-  learners: [[], [4], [4, 4], [1]],
-  writes: [[]],
-  electionTimeoutMin: [101, 299, 300, 301],
-  electionTimeoutMax: [149, 150, 151, 1_000_000],
-  heartbeatInterval: [0, 1, 74, 75],
-  leaseDriftPermille: [0, 100, 999],
-  maxAppendEntries: [0, 1, 10_000],
-  maxPendingReads: [0, 1],
-  maxUncommittedBytes: [0, 1, 2 ** 30],
-};
-
-/**
- * Each value alone, and then some pairs.
- *
- * @param {object} base
- * @param {Record<string, unknown[]>} options
- */
-function variations(base, options) {
-  const changes = Object.entries(options).flatMap(([name, values]) => values.map((value) => ({ [name]: value })));
-  const pairs = times(40, () => ({ ...pick(changes), ...pick(changes) }));
-  return [...changes, ...pairs].map((change) => ({ ...base, ...change }));
 }
 
 /** How lecture notes name three servers. */

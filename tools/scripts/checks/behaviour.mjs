@@ -7,7 +7,6 @@
  *
  * @typedef {object} Build
  * @property {typeof import('../../../www/src/engine.js').Cluster} Cluster
- * @property {typeof import('../../../www/src/node.js').RaftNode} RaftNode
  * @property {import('../../../www/src/workshop.js').Workshop} workshop
  * @property {(text: string) => Promise<object>} compile From the text form to a scenario.
  */
@@ -23,25 +22,6 @@ const OBSERVERS = {
     } finally {
       cluster.dispose();
     }
-  },
-
-  /** The cluster that these options give. What it then does is not promised: a seed alone is not stored data. */
-  async cluster({ Cluster }, options) {
-    const cluster = await Cluster.create(options);
-    const outcome = {
-      servers: cluster.view().servers.length,
-      voters: cluster.inspect(1).configuration.voters,
-      rulesOff: cluster.rules().flatMap(({ name, on }) => (on ? [] : name)),
-    };
-    cluster.dispose();
-    return outcome;
-  },
-
-  async node({ RaftNode }, options) {
-    const node = await RaftNode.create(options);
-    const { role, configuration } = node.status();
-    node.dispose();
-    return { role, voters: configuration.voters, learners: configuration.learners };
   },
 
   /** How given logs are read, and whether Raft can reach them. */

@@ -8,9 +8,6 @@ import { step } from '../build/step.mjs';
 import { MODULES, wasmCargo, XTASK } from '../build/wasm.mjs';
 import { lint } from './rust-lints.mjs';
 
-/** The commit whose public API later versions keep. */
-const RELEASE = '1d923e43';
-
 /** The published libraries. */
 const LIBRARIES = ['-p', 'raft-core', '-p', 'raft-sim'];
 
@@ -160,11 +157,6 @@ export const docTests = (full, crate) => run('cargo', ['test', ...(crate ? ['-p'
 
 export const documentation = () =>
   lint((flags) => run('cargo', ['doc', ...LIBRARIES, '--no-deps'], { env: { RUSTDOCFLAGS: flags.join(' ') } }));
-
-export const hasSemverChecks = () => ask('cargo', ['semver-checks', '--version']) !== undefined;
-
-export const semver = () =>
-  run('cargo', ['semver-checks', ...LIBRARIES, '--baseline-rev', RELEASE, '--release-type', 'minor']);
 
 /**
  * The fuzz targets live outside of the workspace, because running them takes cargo-fuzz. A

@@ -85,3 +85,9 @@ test('the workshop takes an instance of a class as a document, and a cluster doe
   expect(document(new Config(), 'config')).toBe('{"servers":3}');
   await expect(Cluster.create(new Config())).rejects.toMatchObject({ code: 'invalidArgument' });
 });
+
+test('the error for a number outside its range gives the range', async () => {
+  using cluster = await Cluster.create({ servers: 3, seed: 1 });
+  const details = { path: 'action.server', wanted: { type: 'integer', min: 1, max: 25 }, got: '99' };
+  expect(() => cluster.crash(99)).toThrow(expect.objectContaining({ code: 'invalidArgument', details }));
+});

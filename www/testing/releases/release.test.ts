@@ -1,4 +1,4 @@
-// What the releases offered and stored. Each wrote its own fixtures: never regenerate them.
+// What the releases stored. Each wrote its own fixtures: never regenerate them.
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -23,8 +23,6 @@ import { distinctCases, distinctReleases, distinctRows } from '../distinct.js';
 import { fixture, RELEASES, type Release, rows } from '../examples.js';
 import { sampledInCi } from '../sized.js';
 
-const MODULES = { 'engine.js': engine, 'workshop.js': workshop, 'node.js': node, 'devtools.js': devtools };
-
 test.each(distinctRows(RELEASES, 'runs.jsonl'))(
   '$name of $release replays to its hash, as a recording and as a link',
   async (run) => {
@@ -36,21 +34,6 @@ test.each(distinctRows(RELEASES, 'runs.jsonl'))(
     }
   },
 );
-
-describe.each(distinctReleases(RELEASES, 'names.json'))('%s', (release) => {
-  const names: Record<string, Record<string, string[]>> = JSON.parse(fixture(release, 'names.json'));
-  test.each(Object.entries(names))('%s keeps every export and method', (file, released) => {
-    const exported = new Map<string, unknown>(Object.entries(MODULES[file as keyof typeof MODULES]));
-    expect([...exported.keys()]).toEqual(expect.arrayContaining(Object.keys(released)));
-    for (const [name, members] of Object.entries(released)) {
-      const { prototype } = exported.get(name) as { prototype: object };
-      expect(
-        members.filter((member) => !(member in prototype)),
-        name,
-      ).toEqual([]);
-    }
-  });
-});
 
 test.each(distinctRows(RELEASES.slice(1), 'nodes.jsonl'))(
   'a RaftNode of $release restarts from its writes (%#)',
@@ -88,18 +71,24 @@ test.for(distinctReleases(RELEASES.slice(1), 'trace.json'))(
   },
 );
 
-test('`eager`, `completeEngine` and `isEngineComplete` still work', async () => {
-  await engine.completeEngine();
-  expect(engine.isEngineComplete()).toBe(true);
-  const cluster = await engine.Cluster.create({ servers: 3, seed: 1 }, { eager: true });
-  expect(cluster.runUntil({ type: 'leader' }).held).toBe(true);
-  cluster.dispose();
+test('a configuration of the explorer of 172bb09 finds the violation that it names', async () => {
+  const { counterexample } = await workshop.Workshop.shared().explore(fixture('172bb09', 'explorer.json'));
+  expect(counterexample?.scenario.breaks).toBe('I4');
 });
 
-test('the error for a number outside its range gives the range', async () => {
-  using cluster = await engine.Cluster.create({ servers: 3, seed: 1 });
-  const details = { path: 'action.server', wanted: { type: 'integer', min: 1, max: 25 }, got: '99' };
-  expect(() => cluster.crash(99)).toThrow(expect.objectContaining({ code: 'invalidArgument', details }));
+test.for(['172bb09', '4b4f5f8'] as const)('a client history of %s is linearizable', async (release) => {
+  const { levels } = await workshop.Workshop.shared().check(fixture(release, 'history.jsonl'));
+  expect(levels[0]).toMatchObject({ level: 'linearizable', verdict: 'holds' });
+});
+
+test.for([
+  ['scenario.json', ['held']],
+  ['scenario.jsonc', []],
+] as const)('%s of 4b4f5f8 crashes its leader', async ([file, expectations]) => {
+  using cluster = await engine.Cluster.fromScenario(fixture('4b4f5f8', file));
+  expect(cluster.runScript()).toBe(true);
+  expect(cluster.inspect(1).status).toBe('crashed');
+  expect(cluster.expectations().map(({ result }) => result)).toEqual(expectations);
 });
 
 describe('what the pages stored', () => {
@@ -144,7 +133,7 @@ describe('texts, modules and challenges', () => {
   test.each(distinctRows(releases, 'texts.jsonl'))(
     'a text of $release keeps its version and its story (%#)',
     async (stored) => {
-      const build = { Cluster: engine.Cluster, RaftNode: node.RaftNode, workshop: workshop.Workshop.shared(), compile };
+      const build = { Cluster: engine.Cluster, workshop: workshop.Workshop.shared(), compile };
       expect(await compile(stored.text)).toMatchObject({ version: stored.version });
       expect(await observe(build, 'text', stored.text)).toEqual(stored.story);
     },

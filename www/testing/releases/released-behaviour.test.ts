@@ -1,16 +1,16 @@
-// Today's code does what each release did with the same input. tools/scripts/record-behaviour.mjs wrote the fixtures with the
+// A stored text tells the story that it told in each release, and given logs are read as they were.
+// tools/scripts/record-behaviour.mjs wrote the fixtures with the
 // releases' own builds: never regenerate them.
 
 import { describe, expect, test } from 'vitest';
 import { observe } from '../../../tools/scripts/checks/behaviour.mjs';
 import { Cluster } from '../../src/engine.js';
-import { RaftNode } from '../../src/node.js';
 import { compile } from '../../src/publish/markdown/recorder.js';
 import { Workshop } from '../../src/workshop.js';
 import { distinctCases } from '../distinct.js';
 import { RELEASES, rows } from '../examples.js';
 
-const build = { Cluster, RaftNode, workshop: Workshop.shared(), compile };
+const build = { Cluster, workshop: Workshop.shared(), compile };
 
 const CASES = distinctCases(RELEASES.slice(1), (release) =>
   rows(release, 'behaviour.jsonl').map((row) => ({
