@@ -1,4 +1,4 @@
-// The script of the manual's pages: the search dialog, and moved headings and pages. tools/scripts/docs/layout.mjs has the markup.
+// The script of the manual's pages: the search dialog and the list of pages. tools/scripts/docs/layout.mjs has the markup.
 
 import './docs.css';
 import { hasModifier, isComposing } from '../src/util/key-event.js';
@@ -42,18 +42,6 @@ dialog.addEventListener('keydown', (event) => {
 // On a wide screen the list of pages scrolls by itself.
 const pages = document.querySelector('#pages') as HTMLElement;
 pages.scrollTop = (pages.querySelector<HTMLElement>('[aria-current]')?.offsetTop ?? 0) - pages.clientHeight / 2;
-
-// If the address is replaced while the page still loads, Back sometimes fails in Firefox.
-addEventListener('load', () => setTimeout(followMovedHeading));
-addEventListener('hashchange', followMovedHeading);
-
-/** The old address is replaced, so that Back does not return to it. */
-function followMovedHeading(): void {
-  const moved = [...document.querySelectorAll<HTMLAnchorElement>('a.moved')];
-  const section = moved.find(({ id }) => location.hash === `#${encodeURIComponent(id)}`);
-  const link = section ?? document.querySelector<HTMLAnchorElement>('a#successor');
-  if (link) location.replace(link.href);
-}
 
 function open(): void {
   dialog.showModal();

@@ -1,10 +1,8 @@
-// What the build of the manual refuses, and how it writes pictures and forwarding pages.
+// What the build of the manual refuses, and how it writes pictures.
 
 import { describe, expect, test } from 'vitest';
-import { forwardingPage } from './layout.mjs';
 import { checkLinks } from './links.mjs';
 import { createMarkdown } from './markdown.mjs';
-import { checkMovedHeadings, releasedHeadings } from './moved-headings.mjs';
 import { listedPages } from './pages.mjs';
 
 const INDEX = '## Guide\n- [A](guide/a.md): one.\n## Reference\n### Formats\n- [B](reference/b.md): two.\n';
@@ -76,54 +74,4 @@ describe('links', () => {
     'the build refuses %s, which it would not copy',
     (text) => expect(() => onSite(text)).toThrow('file in docs/'),
   );
-});
-
-describe('moved headings', () => {
-  const headings = new Map([
-    ['a.html', new Set(['one'])],
-    ['b.html', new Set(['two'])],
-  ]);
-  const released = new Map([
-    ['a.html', new Set(['one', 'old'])],
-    ['merged.html', new Set(['three'])],
-  ]);
-  const merged = { '': 'b.html', three: 'b.html#two' };
-  const table = { 'a.html': { old: '#one', older: 'b.html#two' }, 'merged.html': merged };
-
-  test('a table that forwards every released address is accepted', () => {
-    expect(() => checkMovedHeadings(table, headings, released)).not.toThrow();
-  });
-
-  test.for([
-    [{ 'a.html': { old: 'b.html#gone' } }, 'a.html#old leads to b.html#gone, which is no heading'],
-    [{ 'a.html': { old: '#two' } }, 'a.html#old leads to #two, which is no heading'],
-    [{ 'a.html': { old: 'c.html#two' } }, 'a.html#old leads to c.html#two, which is no heading'],
-    [{ 'a.html': { old: 'merged.html#three' } }, 'a.html#old leads to merged.html#three, which is no heading'],
-    [{ 'a.html': { one: 'b.html#two' } }, 'a.html#one is still a heading'],
-    [{ 'b.html': { '': 'a.html' } }, 'b.html is still a page'],
-    [{ 'c.html': { old: 'b.html#two' } }, 'c.html is not a page'],
-    [{ 'c.html': { '': 'd.html' } }, 'c.html# leads to d.html'],
-    [{ 'a.html': {} }, 'the released heading a.html#old has no address'],
-    [{ 'merged.html': { '': 'b.html' } }, 'the released heading merged.html#three has no address'],
-  ] as const)('the build refuses %j', ([rows, message]) => {
-    expect(() => checkMovedHeadings({ ...table, ...rows }, headings, released)).toThrow(message);
-  });
-
-  test('the build refuses a released page without an address', () => {
-    const { 'merged.html': _, ...rest } = table;
-    expect(() => checkMovedHeadings(rest, headings, released)).toThrow('the released page merged.html has no address');
-  });
-
-  test('the released headings are those of all releases, by the name of their page', () => {
-    const all = releasedHeadings();
-    expect([...(all.get('index.html') ?? [])]).toEqual(expect.arrayContaining(['tutorials', 'start']));
-    expect(all.get('sweeps.html')).toContain('fault-rates');
-    expect(all.has('readme.html')).toBe(false);
-  });
-
-  test('a merged page has a link to its successor, and one for each former heading', () => {
-    const html = forwardingPage('merged.html', PAGES, merged);
-    expect(html).toContain('<a id="successor" href="b.html">B</a>');
-    expect(html.match(/<a class="moved"[^>]*>/g)).toEqual(['<a class="moved" id="three" href="b.html#two">']);
-  });
 });

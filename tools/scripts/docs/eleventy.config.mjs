@@ -6,10 +6,9 @@ import { build } from 'vite';
 import { at } from '../build/paths.mjs';
 import { CSS_TARGET } from '../build/supported-browsers.mjs';
 import { figureTool, withRecordings } from '../site/site-figures.mjs';
-import { forwardingPage, layout } from './layout.mjs';
+import { layout } from './layout.mjs';
 import { checkLinks } from './links.mjs';
-import { createMarkdown, headingIds } from './markdown.mjs';
-import { checkMovedHeadings, movedHeadings, releasedHeadings } from './moved-headings.mjs';
+import { createMarkdown } from './markdown.mjs';
 import { linkTo, manualPages } from './pages.mjs';
 import { apiReferences } from './reference/api.mjs';
 import { problemsReference } from './reference/problems.mjs';
@@ -28,14 +27,11 @@ export default async function configure(eleventy) {
   /** @type {Set<string>} */
   const sizes = new Set();
   const markdown = createMarkdown(pages);
-  const moved = movedHeadings();
-  const headings = new Map(pages.map(({ file }, index) => [file, headingIds(markdown, texts[index])]));
-  checkMovedHeadings(moved, headings, releasedHeadings());
   checkLinks(new Map(pages.map(({ source }, index) => [source, markdown.render(texts[index], {})])));
 
   eleventy.setLibrary('md', markdown);
   eleventy.addTemplate('_includes/page.11ty.js', {
-    render: (data) => withRecordings(layout({ ...data, pages, moved: moved[data.entry.file] ?? {} }), sizes),
+    render: (data) => withRecordings(layout({ ...data, pages }), sizes),
   });
   // Some pages lie outside docs/, so all are added by name.
   eleventy.ignores.add('docs/**/*.md');
@@ -44,11 +40,6 @@ export default async function configure(eleventy) {
     const data = { entry, date: new Date(index), permalink: entry.file, layout: 'page.11ty.js', tags: 'manual' };
     eleventy.addTemplate(`pages/${posix.basename(entry.file, '.html')}.md`, texts[index], data);
   });
-  for (const file of Object.keys(moved).filter((name) => !headings.has(name)))
-    eleventy.addTemplate(`moved/${file}.11ty.js`, {
-      data: { permalink: file },
-      render: () => forwardingPage(file, pages, moved[file]),
-    });
   eleventy.addTemplate('search.11ty.js', {
     data: { permalink: 'search.json', eleventyImport: { collections: ['manual'] } },
     render: ({ collections }) => JSON.stringify(collections.manual.flatMap(searchEntries)),

@@ -9,8 +9,8 @@ import { sectionsOf } from './sections.mjs';
 /** The sidebar opens the other parts only on their own pages. */
 const OPEN_PART = 'Guide';
 
-/** @param {{ entry: ManualPage, pages: ManualPage[], content: string, moved: Record<string, string> }} data */
-export function layout({ entry, pages, content, moved }) {
+/** @param {{ entry: ManualPage, pages: ManualPage[], content: string }} data */
+export function layout({ entry, pages, content }) {
   const title = `${entry.title} · Raft playground`;
   return `<!doctype html>
 <html lang="${entry.language}">
@@ -30,7 +30,6 @@ ${siteBar({ root: '../', language: entry.language, current: 'docs' })}
 <div id="pages" popover>${navigation(entry, pages)}</div>
 </nav>
 <main id="content">
-${movedLinks(moved, entry.language)}
 ${content}
 </main>
 ${tableOfContents(content, entry.language === 'zh' ? '本页目录' : 'On this page')}
@@ -46,31 +45,6 @@ ${tableOfContents(content, entry.language === 'zh' ? '本页目录' : 'On this p
 </body>
 </html>
 `;
-}
-
-/**
- * What stands at the address of a page that was merged into another. docs.ts follows its link.
- *
- * @param {string} file @param {ManualPage[]} pages @param {Record<string, string>} rows Its rows of the moved headings.
- */
-export function forwardingPage(file, pages, { '': address, ...moved }) {
-  const successor = /** @type {ManualPage} */ (pages.find((page) => page.file === address.split('#')[0]));
-  const heading = successor.language === 'zh' ? '本页已移动' : 'This page has moved';
-  const link = `<a id="successor" href="${escapeHtml(address)}">${escapeHtml(successor.title)}</a>`;
-  const title = `${successor.title} (${heading})`;
-  return layout({ entry: { ...successor, file, title }, pages, content: `<h1>${heading}</h1>\n<p>${link}</p>`, moved });
-}
-
-/**
- * A link for each former id of the page. It is hidden unless the address names it, and docs.ts then follows it.
- *
- * @param {Record<string, string>} moved @param {ManualPage['language']} language
- */
-function movedLinks(moved, language) {
-  const text = language === 'zh' ? '本节已移动，点击前往。' : 'This section has moved. Go to its new place.';
-  return Object.entries(moved)
-    .map(([id, address]) => `<a class="moved" id="${escapeHtml(id)}" href="${escapeHtml(address)}">${text}</a>`)
-    .join('\n');
 }
 
 /** Only a page with a figure loads the element. @param {string} content */

@@ -60,10 +60,6 @@ export function createMarkdown(pages) {
   return markdown;
 }
 
-/** The ids that a text's headings get. @param {MarkdownIt} markdown @param {string} text @returns {Set<string>} */
-export const headingIds = (markdown, text) =>
-  new Set(markdown.parse(text, {}).flatMap((token) => (token.type === 'heading_open' && token.attrGet('id')) || []));
-
 /** @param {import('markdown-it').Token[]} tokens @param {string} source @param {ManualPage[]} pages */
 function rewriteLinks(tokens, source, pages) {
   const picture = (/** @type {string} */ link) => {

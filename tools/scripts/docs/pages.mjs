@@ -22,8 +22,7 @@ const INDEX = 'docs/README.md';
 export const linkTo = ({ file }) => (file === 'index.html' ? './' : file);
 
 /** A page's name on the site, which does not depend on its folder. @param {string} source */
-export const fileOf = (source) =>
-  source === INDEX ? 'index.html' : `${posix.basename(source, '.md').toLowerCase()}.html`;
+const fileOf = (source) => (source === INDEX ? 'index.html' : `${posix.basename(source, '.md').toLowerCase()}.html`);
 
 /** The Markdown files in docs/ and its folders. */
 export const markdownFiles = () =>

@@ -4,7 +4,6 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
-import { movedHeadings } from '../../../tools/scripts/docs/moved-headings.mjs';
 import { manualPages } from '../../../tools/scripts/docs/pages.mjs';
 import { linksOf } from '../../../tools/scripts/docs/source.mjs';
 import * as build from '../../src/build.js';
@@ -77,70 +76,6 @@ test('a Chinese page is in the navigation, and declares its language', async () 
   await expect.poll(() => page.locator('html').getAttribute('lang')).toBe('zh');
   await expect.poll(() => faults(page)).toEqual([]);
   expect(problems).toEqual([]);
-});
-
-test('the search has a moved section only at its new address', () => {
-  const sections: { url: string; heading: string }[] = JSON.parse(read('search.json'));
-  expect(sections.filter(({ heading }) => heading === 'MkDocs').map(({ url }) => url)).toEqual([
-    'blogs.html#mkdocs',
-    'blogs.zh.html#mkdocs',
-    'generators.html#mkdocs',
-  ]);
-});
-
-test('a released address is forwarded to its section, and Back leaves the page', { tags: 'quick' }, async () => {
-  const { page, problems } = await site.visit('docs/');
-  await page.goto(`${site.url}docs/site.html#reading-the-logs`, { waitUntil: 'commit' });
-  await page.waitForURL(`${site.url}docs/site-reference.html#the-logs`);
-  await expect.poll(() => page.locator(':target').textContent()).toBe('The logs');
-  await page.goBack();
-  await page.waitForURL(`${site.url}docs/`);
-  await page.evaluate(() => location.assign('#how-to-guides'));
-  await expect.poll(() => page.locator(':target').textContent()).toBe('Guide');
-  await expect.poll(() => page.locator('.moved:visible').count()).toBe(0);
-  expect(problems).toEqual([]);
-});
-
-test.for(Object.entries(movedHeadings()))(
-  'each moved heading of %s leads to a heading in view',
-  async ([file, rows]) => {
-    const { page } = await site.visit('docs/');
-    for (const [id, address] of Object.entries(rows)) {
-      await page.goto(`${site.url}docs/${file}${id && `#${id}`}`, { waitUntil: 'commit' });
-      await page.waitForURL(new URL(address, `${site.url}docs/${file}`).href);
-      const heading = page.locator(address.includes('#') ? ':is(h1, h2, h3, h4):target' : 'main h1');
-      const isInView = (node: Element) =>
-        node.getBoundingClientRect().bottom > 0 && node.getBoundingClientRect().top < innerHeight;
-      await expect.poll(() => heading.evaluate(isInView), { message: id }).toBe(true);
-    }
-  },
-);
-
-test('without JavaScript, a released address offers a link to its section', async () => {
-  const page = await (await site.newContext({ javaScriptEnabled: false })).newPage();
-  await page.goto(`${site.url}docs/site.html#reading-the-logs`);
-  await page.getByRole('link', { name: 'This section has moved' }).click();
-  await page.waitForURL(`${site.url}docs/site-reference.html#the-logs`);
-  await expect.poll(() => page.locator(':target').textContent()).toBe('The logs');
-});
-
-test('a merged page forwards an unknown fragment to its successor, and Back leaves the page', async () => {
-  const { page, problems } = await site.visit('docs/');
-  await page.goto(`${site.url}docs/sweeps.html#unknown`, { waitUntil: 'commit' });
-  await page.waitForURL(/chaos\.html/);
-  await page.goBack();
-  await page.waitForURL(`${site.url}docs/`);
-  expect(problems).toEqual([]);
-});
-
-test.for([
-  ['', 'Chaos testing'],
-  ['fault-rates', 'This section has moved'],
-] as const)('without JavaScript, a merged page offers a link for the fragment %j', async ([id, name]) => {
-  const page = await (await site.newContext({ javaScriptEnabled: false })).newPage();
-  await page.goto(`${site.url}docs/sweeps.html#${id}`);
-  await page.getByRole('main').getByRole('link', { name }).click();
-  await page.waitForURL(`${site.url}docs/${movedHeadings()['sweeps.html']?.[id]}`);
 });
 
 test('no heading has the id of another element', () => {
