@@ -1,6 +1,6 @@
 // The fixtures of the releases repeat each other. These functions give a test each distinct case once.
 
-import { fixture, type Release, rows } from './examples.js';
+import { fixture, type Release, releasesWith, rows } from './examples.js';
 
 /** Each distinct case, with the newest release that has it. A case must hold its input and its expected result. */
 export function distinctCases<Case extends object>(
@@ -14,12 +14,12 @@ export function distinctCases<Case extends object>(
 }
 
 /** The distinct rows of a file in JSON lines. */
-export const distinctRows = (releases: readonly Release[], name: string) =>
-  distinctCases(releases, (release) => rows(release, name));
+export const distinctRows = (name: string) => distinctCases(releasesWith(name), (release) => rows(release, name));
 
 /** One release for each distinct content of a file, or of one field of its JSON. */
-export const distinctReleases = (releases: readonly Release[], name: string, field?: string): Release[] =>
-  distinctCases(releases, (release) => {
+export const distinctReleases = (name: string, field?: string): Release[] =>
+  distinctCases(releasesWith(name), (release) => {
     const text = fixture(release, name);
-    return [{ content: field === undefined ? text : JSON.parse(text)[field] }];
+    const content: unknown = field === undefined ? text : JSON.parse(text)[field];
+    return content === undefined ? [] : [{ content }];
   }).map(({ release }) => release);

@@ -1,6 +1,6 @@
 // Runs the examples of the manual, and reads what the releases stored.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 
 /** The commits of the releases, from 0.1.0 on. */
 export const RELEASES = [
@@ -21,6 +21,7 @@ export const RELEASES = [
   '130fff52',
   'e4ed7c4e',
   '1d923e43',
+  '091d067e',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 
@@ -42,9 +43,16 @@ export function runProgram(code: string, scope: Record<string, unknown> = {}): P
   return (async () => AsyncFunction(...Object.keys(variables), body)(...Object.values(variables)))();
 }
 
+const fixturePath = (release: Release, name: string): URL => new URL(`../fixtures/${release}/${name}`, import.meta.url);
+
 /** A file that a release wrote. */
-export function fixture(release: Release, name: string): string {
-  return readFileSync(new URL(`../fixtures/${release}/${name}`, import.meta.url), 'utf8');
+export const fixture = (release: Release, name: string): string => readFileSync(fixturePath(release, name), 'utf8');
+
+/** The releases whose folder has this file, oldest first. */
+export function releasesWith(name: string): Release[] {
+  const releases = RELEASES.filter((release) => existsSync(fixturePath(release, name)));
+  if (releases.length === 0) throw new Error(`no release has the fixture ${name}`);
+  return releases;
 }
 
 /** The rows of a release's file in JSON lines. */

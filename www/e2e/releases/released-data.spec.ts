@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { distinctReleases } from '../../testing/distinct.js';
-import { fixture, RELEASES, type Release, rows } from '../../testing/examples.js';
+import { fixture, RELEASES, type Release, releasesWith, rows } from '../../testing/examples.js';
 import { chooseFile, openBuild, shownCode } from '../support/build-page.js';
 import { openPanel, ready } from '../support/element.js';
 import { useSite, type VisitOptions } from '../support/harness.js';
@@ -17,9 +17,11 @@ import { shownMoments, shownRun } from './released-shown.js';
 
 const site = useSite();
 
-describe.each(RELEASES.slice(2))('%s', (release) => {
+const WITH_LOCAL_STORAGE = releasesWith('local-storage.json');
+
+describe.each(WITH_LOCAL_STORAGE)('%s', (release) => {
   const storage: Record<string, string> = JSON.parse(fixture(release, 'local-storage.json'));
-  const tags = release === RELEASES.at(-1) ? ['quick'] : [];
+  const tags = release === WITH_LOCAL_STORAGE.at(-1) ? ['quick'] : [];
 
   async function visitWithStorage(path: string) {
     const visit = await site.visit(path);
@@ -47,19 +49,16 @@ describe.each(RELEASES.slice(2))('%s', (release) => {
 });
 
 describe('the code of the Build page', () => {
-  test.for(distinctReleases(RELEASES.slice(2), 'pages.json', 'link'))(
-    'a link of %s shows the code and its stage',
-    async (release) => {
-      const pages = JSON.parse(fixture(release, 'pages.json'));
-      const { page, problems } = await site.visit(pages.link);
-      await page.locator('.preview').waitFor();
-      await expect.poll(() => shownCode(page)).toBe(pages.storage['raft-playground:build-code']);
-      await expect.poll(() => page.innerText('h1')).toMatch(/^2\. /);
-      expect(problems).toEqual([]);
-    },
-  );
+  test.for(distinctReleases('pages.json', 'link'))('a link of %s shows the code and its stage', async (release) => {
+    const pages = JSON.parse(fixture(release, 'pages.json'));
+    const { page, problems } = await site.visit(pages.link);
+    await page.locator('.preview').waitFor();
+    await expect.poll(() => shownCode(page)).toBe(pages.storage['raft-playground:build-code']);
+    await expect.poll(() => page.innerText('h1')).toMatch(/^2\. /);
+    expect(problems).toEqual([]);
+  });
 
-  test.for(distinctReleases(RELEASES.slice(2), 'pages.json', 'failure'))(
+  test.for(distinctReleases('pages.json', 'failure'))(
     'a failure file of %s shows its code, and fails in the same test',
     async (release) => {
       const pages = JSON.parse(fixture(release, 'pages.json'));
@@ -75,9 +74,7 @@ describe('the code of the Build page', () => {
 });
 
 describe('modules and challenges', () => {
-  const releases = RELEASES.slice(3);
-
-  test.for(distinctReleases(releases, 'module-failure.json'))(
+  test.for(distinctReleases('module-failure.json'))(
     'the failure file of a module of %s replays to its hash',
     async (release) => {
       const file = fixture(release, 'module-failure.json');
@@ -89,7 +86,7 @@ describe('modules and challenges', () => {
     },
   );
 
-  test.for(distinctReleases(releases, 'exercises.jsonl'))(
+  test.for(distinctReleases('exercises.jsonl'))(
     'the address of an exam set of version 2 of %s shows its logs',
     async (release) => {
       const { seed, set } = rows(release, 'exercises.jsonl').find(({ version }) => version === 2);
@@ -100,7 +97,7 @@ describe('modules and challenges', () => {
     },
   );
 
-  test.for(distinctReleases(releases, 'pages.json', 'scoreLink'))(
+  test.for(distinctReleases('pages.json', 'scoreLink'))(
     'a link of %s to a score names the score to beat',
     async (release) => {
       const { scoreLink } = JSON.parse(fixture(release, 'pages.json'));
@@ -160,8 +157,10 @@ for (const { file, ...expected } of [
   { file: 'baked/logs.html', steps: [98, 116], captions: ['S2 leads.', 'Repaired.'] },
   { file: 'baked/sequence.html', steps: [17, 34], captions: ['Chosen.', 'Stored.'], label: /leaderId=Rack\sB/ },
 ])
-  testReleases(RELEASES.slice(6), `%s/${file} plays its stored recording with today's scripts`, (release) =>
-    expectToPlay({ file: `${release}/${file}`, ...expected }),
+  testReleases(
+    releasesWith('baked/joint.html'),
+    `%s/${file} plays its stored recording with today's scripts`,
+    (release) => expectToPlay({ file: `${release}/${file}`, ...expected }),
   );
 
 interface BakedPage {
@@ -181,7 +180,7 @@ async function expectToPlay({ file, steps, captions, label }: BakedPage): Promis
 }
 
 testReleases(
-  RELEASES.slice(6),
+  releasesWith('baked/joint.html'),
   'a joint change with a snapshot that %s baked plays without the engine',
   async (release) => {
     const { page, problems, host, moments, caption } = await visitBaked(
@@ -213,51 +212,59 @@ testReleases(
   },
 );
 
-testReleases(RELEASES.slice(6), 'a playable figure that %s baked takes each move, and resets', async (release) => {
-  const { page, problems, moments, caption } = await visitBaked(`${release}/baked-playable/index.html`, dist, {
-    reducedMotion: 'reduce',
-  });
-  await expect.poll(moments).toEqual([[57, 'S2 leads. Try to stop it.']]);
-  const moves: [target: string, caption: RegExp][] = [
-    ['[data-move="read"]', /\by\b.*\b7\b/],
-    ['[data-move="write"]', /y = 8: confirmed/],
-    ['[data-move="snapshot"]', /snapshot/i],
-    ['[part~="node"][data-server="2"]', /You crashed S2\. S\d is the new leader/],
-    ['[data-move="partition"]', /cut off/],
-    ['[data-move="reset"]', /S2 leads\. Try to stop it\./],
-  ];
-  for (const [target, expected] of moves) {
-    await page.click(target);
-    await expect.poll(caption).toMatch(expected);
-  }
-  expect(problems).toEqual([]);
-});
-
-testReleases(RELEASES.slice(7), 'the buttons of a figure that %s baked run their actions', async (release) => {
-  const { page, problems, moments, caption } = await visitBaked(`${release}/baked-playable/buttons.html`, dist, {
-    reducedMotion: 'reduce',
-  });
-  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
-  const servers = () =>
-    page.evaluate(() =>
-      document
-        .querySelector('raft-playground')
-        ?.cluster?.view()
-        .servers.map(({ status, commitIndex }) => (status === 'crashed' ? status : commitIndex)),
-    );
-  await expect.poll(moments).toEqual([[33, 'S1 leads. Press a button.']]);
-  await press('Add S4');
-  await expect.poll(caption).toMatch(/S4.* vot/);
-  await press('Reset');
-  await expect.poll(caption).toContain('S1 leads. Press a button.');
-  await press('停电');
-  await expect.poll(caption).toContain('y = 9');
-  await expect.poll(async () => (await servers())?.slice(0, 3)).toEqual([2, 'crashed', 'crashed']);
-  expect(problems).toEqual([]);
-});
+testReleases(
+  releasesWith('baked-playable/index.html'),
+  'a playable figure that %s baked takes each move, and resets',
+  async (release) => {
+    const { page, problems, moments, caption } = await visitBaked(`${release}/baked-playable/index.html`, dist, {
+      reducedMotion: 'reduce',
+    });
+    await expect.poll(moments).toEqual([[57, 'S2 leads. Try to stop it.']]);
+    const moves: [target: string, caption: RegExp][] = [
+      ['[data-move="read"]', /\by\b.*\b7\b/],
+      ['[data-move="write"]', /y = 8: confirmed/],
+      ['[data-move="snapshot"]', /snapshot/i],
+      ['[part~="node"][data-server="2"]', /You crashed S2\. S\d is the new leader/],
+      ['[data-move="partition"]', /cut off/],
+      ['[data-move="reset"]', /S2 leads\. Try to stop it\./],
+    ];
+    for (const [target, expected] of moves) {
+      await page.click(target);
+      await expect.poll(caption).toMatch(expected);
+    }
+    expect(problems).toEqual([]);
+  },
+);
 
 testReleases(
-  RELEASES.slice(8),
+  releasesWith('baked-playable/buttons.html'),
+  'the buttons of a figure that %s baked run their actions',
+  async (release) => {
+    const { page, problems, moments, caption } = await visitBaked(`${release}/baked-playable/buttons.html`, dist, {
+      reducedMotion: 'reduce',
+    });
+    const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+    const servers = () =>
+      page.evaluate(() =>
+        document
+          .querySelector('raft-playground')
+          ?.cluster?.view()
+          .servers.map(({ status, commitIndex }) => (status === 'crashed' ? status : commitIndex)),
+      );
+    await expect.poll(moments).toEqual([[33, 'S1 leads. Press a button.']]);
+    await press('Add S4');
+    await expect.poll(caption).toMatch(/S4.* vot/);
+    await press('Reset');
+    await expect.poll(caption).toContain('S1 leads. Press a button.');
+    await press('停电');
+    await expect.poll(caption).toContain('y = 9');
+    await expect.poll(async () => (await servers())?.slice(0, 3)).toEqual([2, 'crashed', 'crashed']);
+    expect(problems).toEqual([]);
+  },
+);
+
+testReleases(
+  releasesWith('baked-playable/wait.html'),
   'the buttons of a figure that %s baked wait for a leader, and for a time',
   async (release) => {
     const { page, problems, caption } = await visitBaked(`${release}/baked-playable/wait.html`, dist, {
@@ -316,6 +323,11 @@ test.for([
   ['1d923e43', 'replaced'],
   ['1d923e43', 'named'],
   ['1d923e43', 'rows'],
+  ['091d067e', 'made'],
+  ['091d067e', 'edited'],
+  ['091d067e', 'replaced'],
+  ['091d067e', 'named'],
+  ['091d067e', 'rows'],
 ] as const)('a run that %s put in a post has its captions at their steps: as %s', async ([release, state]) => {
   const { address, moments } = JSON.parse(fixture(release, 'embed-page.json'))[state];
   const { page, problems } = await site.visit(address);
@@ -344,19 +356,23 @@ test('an address of the Embed page of a66137fe keeps its title, and its captions
   expect(problems).toEqual([]);
 });
 
-testReleases(RELEASES.slice(4), 'a run that `go-test` of %s wrote shows its finding', async (release) => {
-  const host = await startStaticHost();
-  await cp(at(`www/fixtures/${release}/go-test-run.json`), join(host.folder, 'run.json'));
-  await writeFile(
-    join(host.folder, 'run.html'),
-    `<!doctype html><link rel="icon" href="data:,"><script type="module" src="raft-playground.js"></script>
+testReleases(
+  releasesWith('go-test-run.json'),
+  'a run that `go-test` of %s wrote shows its finding',
+  async (release) => {
+    const host = await startStaticHost();
+    await cp(at(`www/fixtures/${release}/go-test-run.json`), join(host.folder, 'run.json'));
+    await writeFile(
+      join(host.folder, 'run.html'),
+      `<!doctype html><link rel="icon" href="data:,"><script type="module" src="raft-playground.js"></script>
     <raft-playground src="run.json" controls="full" start="1"></raft-playground>`,
-  );
-  const { page, problems } = await site.visit(`${host.url}run.html`);
-  const [finding] = JSON.parse(fixture(release, 'go-test-run.json')).moments;
-  await page.getByText(finding.text.en).filter({ visible: true }).first().waitFor();
-  expect(problems).toEqual([]);
-});
+    );
+    const { page, problems } = await site.visit(`${host.url}run.html`);
+    const [finding] = JSON.parse(fixture(release, 'go-test-run.json')).moments;
+    await page.getByText(finding.text.en).filter({ visible: true }).first().waitFor();
+    expect(problems).toEqual([]);
+  },
+);
 
 test.for(RELEASES.slice(9))('a post of %s keeps a caption that has no step', async (release) => {
   const { page, problems } = await site.visit(JSON.parse(fixture(release, 'embed-page.json')).replaced.address);
@@ -364,7 +380,7 @@ test.for(RELEASES.slice(9))('a post of %s keeps a caption that has no step', asy
   expect(problems).toEqual([]);
 });
 
-describe.each(RELEASES.slice(9))('the files, staged runs and stacks of %s', (release) => {
+describe.each(releasesWith('figure.html'))('the files of %s', (release) => {
   test('a figure as one HTML file opens on the Embed page, with its title and its captions', async () => {
     const { moments } = JSON.parse(fixture(release, 'embed-page.json')).edited;
     const { page, problems } = await site.visit('embed-builder.html');
@@ -378,7 +394,9 @@ describe.each(RELEASES.slice(9))('the files, staged runs and stacks of %s', (rel
     await expect.poll(() => page.getByRole('textbox', { name: /^Title/ }).inputValue()).toBe('A write & a crash');
     expect(problems).toEqual([]);
   });
+});
 
+describe.each(releasesWith('staged-run.json'))('the staged runs and stacks of %s', (release) => {
   test('a link with staging moves replays to its hash, and its notes are read as moves', async () => {
     const { link, notes: _, ...run } = JSON.parse(fixture(release, 'staged-run.json'));
     const { page, problems } = await site.visit(link, { reducedMotion: 'reduce' });
@@ -441,9 +459,10 @@ describe.each(RELEASES.slice(10))('the titles and server names of %s', (release)
   });
 });
 
-describe.each(RELEASES.slice(14))('the rows of %s', (release) => {
+const servers = (page: Page) => page.locator('.rows-view [part~="node"]');
+
+describe.each(releasesWith('baked-rows'))('the baked rows of %s', (release) => {
   const baked: BakedRows = JSON.parse(fixture(release, 'baked-rows.json'));
-  const servers = (page: Page) => page.locator('.rows-view [part~="node"]');
 
   test.for(baked.sizes)(
     'a baked page plays its stored recording at the height that it had at $width px',
@@ -466,7 +485,9 @@ describe.each(RELEASES.slice(14))('the rows of %s', (release) => {
       expect(problems).toEqual([]);
     },
   );
+});
 
+describe.each(releasesWith('figure-rows.html'))('the rows of %s', (release) => {
   test('a figure as one HTML file reopens on the Embed page as rows', async () => {
     const { moments } = JSON.parse(fixture(release, 'embed-page.json')).rows;
     const { page, problems } = await site.visit('embed-builder.html');
@@ -479,7 +500,7 @@ describe.each(RELEASES.slice(14))('the rows of %s', (release) => {
   });
 });
 
-describe.each(RELEASES.slice(16))('the `note` and `hide` lines of %s', (release) => {
+describe.each(releasesWith('baked-notes'))('the `note` and `hide` lines of %s', (release) => {
   const MOMENTS = [
     [23, 'S1 is elected.'],
     [26, 'S1 sends the entry.'],
@@ -528,6 +549,25 @@ describe.each(RELEASES.slice(16))('the `note` and `hide` lines of %s', (release)
     expect(problems).toEqual([]);
   });
 });
+
+test.for(releasesWith('baked-live'))(
+  'a live cluster that %s baked has its spares, and takes a write',
+  async (release) => {
+    const { page, problems } = await visitBaked(`${release}/baked-live/index.html`, dist, { reducedMotion: 'reduce' });
+    const element = await ready(page);
+    await element.getByRole('button', { name: 'Write', exact: true }).click();
+    const shown = () =>
+      element.evaluate(({ cluster }: RaftPlayground) => ({
+        servers: cluster?.view().servers.length,
+        voters: cluster?.inspect(1).configuration.voters,
+      }));
+    await expect.poll(shown).toEqual({ servers: 9, voters: [1, 2, 3, 4, 5] });
+    await expect
+      .poll(() => element.evaluate(({ cluster }: RaftPlayground) => cluster?.history()))
+      .toMatchObject([{ kind: 'put', key: 'x' }]);
+    expect(problems).toEqual([]);
+  },
+);
 
 /** What a release showed of its baked page with rows. */
 interface BakedRows {

@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { fixture, RELEASES, rows } from '../../testing/examples.js';
+import { fixture, releasesWith, rows } from '../../testing/examples.js';
 import { openPanel, position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { saved } from '../support/saving.js';
@@ -28,8 +28,17 @@ async function chooseRow(page: Page, hasText: string): Promise<void> {
   await items.filter({ hasText }).getByRole('button').first().click();
 }
 
-describe.each(RELEASES.slice(10))('the browser storage of %s', (release) => {
-  const { runs, text, post, attempt } = storageOf(release).expected;
+/** Whether the newest item of the Embed page's recent work is a text or a post. */
+const newestKind = (local: Record<string, string>) =>
+  Object.entries(local)
+    .flatMap(([key, value]) => (key.startsWith('raft-playground-embed-recent ') ? JSON.parse(value) : []))
+    .sort((a, b) => b.at - a.at)[0].kind;
+
+const STORED = releasesWith('browser-storage.json');
+
+describe.each(STORED)('the browser storage of %s', (release) => {
+  const { expected, local } = storageOf(release);
+  const { runs, text, post, attempt } = expected;
 
   async function expectPost(page: Page): Promise<void> {
     await expect.poll(() => shownMoments(page)).toEqual(post.moments);
@@ -72,15 +81,20 @@ describe.each(RELEASES.slice(10))('the browser storage of %s', (release) => {
     expect(problems).toEqual([]);
   });
 
-  test('the tab shows its last text, and offers its last post', async () => {
+  test('the tab shows its last text', async () => {
     const { page, problems } = await visitWithStorage(site, release, EMBED, 'same tab');
     await expect.poll(() => shownText(page)).toBe(text);
+    expect(problems).toEqual([]);
+  });
+
+  test.runIf(newestKind(local) === 'post')('a post that is newer than that text is offered', async () => {
+    const { page, problems } = await visitWithStorage(site, release, EMBED, 'same tab');
     await page.getByRole('button', { name: /^Continue your last post/ }).click();
     await expectPost(page);
     expect(problems).toEqual([]);
   });
 
-  test('the chosen blog and its path are remembered', async () => {
+  test.runIf('raft-playground-embed-blog' in local)('the chosen blog and its path are remembered', async () => {
     const { page, problems } = await visitWithStorage(site, release, post.address);
     await expectPost(page);
     await saved(page.getByRole('button', { name: 'Download as one HTML file' }));
@@ -92,7 +106,9 @@ describe.each(RELEASES.slice(10))('the browser storage of %s', (release) => {
   });
 });
 
-describe.each(RELEASES.slice(11))('the keys and drafts of the runs of %s', (release) => {
+const WITH_DRAFT = STORED.filter((release) => storageOf(release).expected.draft);
+
+describe.each(WITH_DRAFT)('the keys and drafts of the runs of %s', (release) => {
   const { databases, expected } = storageOf(release);
 
   test('a run with a key of the form FIRST#ID opens, and its next action replaces its record', async () => {
@@ -166,7 +182,7 @@ describe.each([
   });
 });
 
-describe.each(RELEASES.slice(16))('a link of %s with notes of membership', (release) => {
+describe.each(releasesWith('membership-links.jsonl'))('a link of %s with notes of membership', (release) => {
   /** The simulated time by which each of these changes is long over. */
   const SETTLED_MS = 2_000;
   const links: (MembershipChange & { name: string; link: string })[] = rows(release, 'membership-links.jsonl');

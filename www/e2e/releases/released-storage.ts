@@ -53,7 +53,7 @@ interface StorageFixture extends SavedContents {
   expected: {
     /** Oldest first. */
     runs: ShownRun[];
-    /** A caption in the Author tab's draft of the first run. The fixture of 0.1.10 has none. */
+    /** A caption in the Author tab's draft of the first run. Not every fixture has one. */
     draft?: string;
     text: string;
     /** A post of the last run. All of its captions but `typed` are generated. */
@@ -81,7 +81,11 @@ export async function visitWithStorage(
 ): Promise<Visit> {
   const stored = fixture(release, file);
   const [from, to] = [new URL(JSON.parse(stored).site), new URL(site.url)];
-  const json = stored.replaceAll(from.origin, to.origin).replaceAll(from.pathname, to.pathname);
+  // A key has the page's path between spaces, or is that path.
+  const json = stored
+    .replaceAll(from.href, to.href)
+    .replaceAll(` ${from.pathname} `, ` ${to.pathname} `)
+    .replaceAll(`"${from.pathname}"`, `"${to.pathname}"`);
   const { savedAt, local, session, databases } = withUndefined(JSON.parse(json)) as SavedContents;
   const lists = { local, session: {}, databases: databases.filter(({ name }) => name !== SESSIONS_DATABASE) };
 

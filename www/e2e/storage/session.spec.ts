@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { BrowserContext, Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { RELEASES } from '../../testing/examples.js';
+import { releasesWith } from '../../testing/examples.js';
 import { drawn, openLayout, openPanel, position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { changeStored, keeps, stored } from '../support/kept.js';
@@ -541,19 +541,23 @@ test('a session that 172bb09 stored opens with its runs, branches and draft', { 
   expect(problems).toEqual([]);
 });
 
-test.for(RELEASES.slice(1))('a session that %s stored opens with its branches', { tags: 'quick' }, async (release) => {
-  const fixture = new URL(`../../fixtures/${release}/session.json`, import.meta.url);
-  const { session, traceHash } = JSON.parse(readFileSync(fixture, 'utf8'));
-  // A session is restored only at the address at which it was stored.
-  await open(release === 'd829e1a7' ? '#servers=5&seed=12' : '#sandbox');
-  await reloadWith(session);
-  const found = await element.evaluate((node: Element) => ({
-    traceHash: node.cluster?.traceHash(),
-    branches: node.cluster?.branches().length,
-  }));
-  expect(found).toEqual({ traceHash, branches: 2 });
-  expect(problems).toEqual([]);
-});
+test.for(releasesWith('session.json').slice(1))(
+  'a session that %s stored opens with its branches',
+  { tags: 'quick' },
+  async (release) => {
+    const fixture = new URL(`../../fixtures/${release}/session.json`, import.meta.url);
+    const { session, traceHash } = JSON.parse(readFileSync(fixture, 'utf8'));
+    // A session is restored only at the address at which it was stored.
+    await open(release === 'd829e1a7' ? '#servers=5&seed=12' : '#sandbox');
+    await reloadWith(session);
+    const found = await element.evaluate((node: Element) => ({
+      traceHash: node.cluster?.traceHash(),
+      branches: node.cluster?.branches().length,
+    }));
+    expect(found).toEqual({ traceHash, branches: 2 });
+    expect(problems).toEqual([]);
+  },
+);
 
 /** Loads the page again with something else in its session. */
 async function reloadWith(change: object): Promise<void> {

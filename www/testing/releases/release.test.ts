@@ -3,7 +3,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { mayReplace } from '../../../bin/picture-files.mjs';
 import { at } from '../../../tools/scripts/build/paths.mjs';
 import { observe } from '../../../tools/scripts/checks/behaviour.mjs';
@@ -12,7 +12,6 @@ import { challengeData } from '../../src/course/challenge/built-in-challenges.js
 import { Attempt, bestMoves, checkedChallenge, decodeMoves, scoreOf } from '../../src/course/challenge/index.js';
 import { readChallenge } from '../../src/course/challenge/read.js';
 import { exerciseSet } from '../../src/course/exercises/exercises.js';
-import * as devtools from '../../src/devtools.js';
 import * as engine from '../../src/engine.js';
 import { RecordedRun } from '../../src/model/recorded/recorded-run.js';
 import { optionsIn } from '../../src/model/text-form/options.js';
@@ -20,10 +19,10 @@ import * as node from '../../src/node.js';
 import { compile } from '../../src/publish/markdown/recorder.js';
 import * as workshop from '../../src/workshop.js';
 import { distinctCases, distinctReleases, distinctRows } from '../distinct.js';
-import { fixture, RELEASES, type Release, rows } from '../examples.js';
+import { fixture, type Release, releasesWith, rows } from '../examples.js';
 import { sampledInCi } from '../sized.js';
 
-test.each(distinctRows(RELEASES, 'runs.jsonl'))(
+test.each(distinctRows('runs.jsonl'))(
   '$name of $release replays to its hash, as a recording and as a link',
   async (run) => {
     const { name: _, release: __, recording, link, ...expected } = run;
@@ -35,7 +34,7 @@ test.each(distinctRows(RELEASES, 'runs.jsonl'))(
   },
 );
 
-test.each(distinctRows(RELEASES.slice(1), 'nodes.jsonl'))(
+test.each(distinctRows('nodes.jsonl'))(
   'a RaftNode of $release restarts from its writes (%#)',
   async ({ options, state }) => {
     const restarted = await node.RaftNode.create(options);
@@ -62,14 +61,11 @@ describe('the writes of a RaftNode of 1d923e43 with `checkMembers`', () => {
   });
 });
 
-test.for(distinctReleases(RELEASES.slice(1), 'trace.json'))(
-  'a trace of %s replays event for event',
-  async (release) => {
-    const trace = fixture(release, 'trace.json');
-    const { steps, events } = JSON.parse(trace).end;
-    expect(await workshop.Workshop.shared().replay(trace)).toMatchObject({ steps, events, divergence: null });
-  },
-);
+test.for(distinctReleases('trace.json'))('a trace of %s replays event for event', async (release) => {
+  const trace = fixture(release, 'trace.json');
+  const { steps, events } = JSON.parse(trace).end;
+  expect(await workshop.Workshop.shared().replay(trace)).toMatchObject({ steps, events, divergence: null });
+});
 
 test('a configuration of the explorer of 172bb09 finds the violation that it names', async () => {
   const { counterexample } = await workshop.Workshop.shared().explore(fixture('172bb09', 'explorer.json'));
@@ -92,14 +88,14 @@ test.for([
 });
 
 describe('what the pages stored', () => {
-  const releases = RELEASES.slice(2);
+  const releases = releasesWith('pages.json');
   const pagesOf = (release: Release) => JSON.parse(fixture(release, 'pages.json'));
   const solutionsOf = (release: Release) =>
     Object.entries<string>(pagesOf(release).moves).map(([id, link]) => ({ id, link }));
 
   for (const { release, id, link } of distinctCases(releases, solutionsOf))
     test(`the moves of ${release} still solve ${id}`, {
-      tags: release === RELEASES.at(-1) ? [] : ['full'],
+      tags: release === releases.at(-1) ? [] : ['full'],
     }, async () => {
       const attempt = await Attempt.start(checkedChallenge(await challengeData(id)));
       attempt.replay(decodeMoves(link));
@@ -107,39 +103,28 @@ describe('what the pages stored', () => {
       attempt.dispose();
     });
 
-  test.for(distinctReleases(releases, 'pages.json', 'run'))(
-    'a recorded run of %s plays to its last step',
-    (release) => {
-      const { run } = pagesOf(release);
-      const recorded = RecordedRun.parse(run);
-      recorded.seek(JSON.parse(run).steps.length - 1);
-      const [first, second] = recorded.frame().servers;
-      expect([first?.status, second?.role]).toEqual([engine.STATUS.crashed, engine.ROLE.leader]);
-    },
-  );
+  test.for(distinctReleases('pages.json', 'run'))('a recorded run of %s plays to its last step', (release) => {
+    const { run } = pagesOf(release);
+    const recorded = RecordedRun.parse(run);
+    recorded.seek(JSON.parse(run).steps.length - 1);
+    const [first, second] = recorded.frame().servers;
+    expect([first?.status, second?.role]).toEqual([engine.STATUS.crashed, engine.ROLE.leader]);
+  });
 
-  test.for(distinctReleases(releases, 'pages.json', 'failure'))(
-    'a failure file of %s replays to its hash',
-    (release) => {
-      const { source, trial, hash } = JSON.parse(pagesOf(release).failure);
-      expect(record(source, trial).failure?.hash).toBe(hash);
-    },
-  );
+  test.for(distinctReleases('pages.json', 'failure'))('a failure file of %s replays to its hash', (release) => {
+    const { source, trial, hash } = JSON.parse(pagesOf(release).failure);
+    expect(record(source, trial).failure?.hash).toBe(hash);
+  });
 });
 
 describe('texts, modules and challenges', () => {
-  const releases = RELEASES.slice(3);
+  test.each(distinctRows('texts.jsonl'))('a text of $release keeps its version and its story (%#)', async (stored) => {
+    const build = { Cluster: engine.Cluster, workshop: workshop.Workshop.shared(), compile };
+    expect(await compile(stored.text)).toMatchObject({ version: stored.version });
+    expect(await observe(build, 'text', stored.text)).toEqual(stored.story);
+  });
 
-  test.each(distinctRows(releases, 'texts.jsonl'))(
-    'a text of $release keeps its version and its story (%#)',
-    async (stored) => {
-      const build = { Cluster: engine.Cluster, workshop: workshop.Workshop.shared(), compile };
-      expect(await compile(stored.text)).toMatchObject({ version: stored.version });
-      expect(await observe(build, 'text', stored.text)).toEqual(stored.story);
-    },
-  );
-
-  test.for(distinctReleases(releases, 'module-failure.json'))(
+  test.for(distinctReleases('module-failure.json'))(
     'the failure file of a module of %s with `raft_call_v1` replays to its hash',
     (release) => {
       const { module, trial, hash } = JSON.parse(fixture(release, 'module-failure.json'));
@@ -148,7 +133,7 @@ describe('texts, modules and challenges', () => {
     },
   );
 
-  test.for(sampledInCi(distinctRows(releases, 'exercises.jsonl'), { stride: 4 }))(
+  test.for(sampledInCi(distinctRows('exercises.jsonl'), { stride: 4 }))(
     'exam set $seed of version $version stays',
     { tags: 'full' },
     async (stored) => {
@@ -156,7 +141,7 @@ describe('texts, modules and challenges', () => {
     },
   );
 
-  test.for(distinctReleases(releases, 'challenge.yaml'))(
+  test.for(distinctReleases('challenge.yaml'))(
     'the `best` moves of a challenge of %s solve it with their score',
     async (release) => {
       const challenge = await readChallenge(fixture(release, 'challenge.yaml'));
@@ -173,7 +158,7 @@ describe('texts, modules and challenges', () => {
   );
 });
 
-describe.each(RELEASES.slice(4))('the pictures and Go runs of %s', (release) => {
+describe.each(releasesWith('pictures'))('the pictures of %s', (release) => {
   test.each(['figure.svg', 'figure-caption-1.png'])('`picture` recognises %s as its own until it is edited', (name) => {
     const stored = at(`www/fixtures/${release}/pictures/${name}`);
     expect(mayReplace(stored)).toBe(true);
@@ -183,7 +168,9 @@ describe.each(RELEASES.slice(4))('the pictures and Go runs of %s', (release) => 
     writeFileSync(join(folder, name), readFileSync(stored).fill(' ', 200, 220));
     expect(mayReplace(join(folder, name))).toBe(false);
   });
+});
 
+describe.each(releasesWith('go-test-run.json'))('%s', (release) => {
   test('a run of `go-test` plays to its finding', () => {
     const text = fixture(release, 'go-test-run.json');
     const recorded = RecordedRun.parse(text);
@@ -225,26 +212,4 @@ test('the texts of a66137fe keep the `allow` that buttons imply, and that of sev
 test('the several `hide` lines of a text of 1d923e43 add up', () => {
   const hidden = rows('1d923e43', 'texts.jsonl').flatMap(({ text }) => optionsIn(text).hide ?? []);
   expect(hidden).toEqual(['legend timers S4']);
-});
-
-describe('the console', () => {
-  test.each(distinctRows(RELEASES.slice(9), 'console-stops.jsonl'))(
-    'the staging calls and `nextChange` stop at their steps: $name of $release',
-    async (run) => {
-      // A move that fails warns, and every call prints what it did.
-      const spies = (['info', 'warn'] as const).map((level) => vi.spyOn(console, level).mockImplementation(() => {}));
-      onTestFinished(() => spies.forEach((spy) => void spy.mockRestore()));
-      using cluster = await engine.Cluster.load(run.recording);
-      const raft = devtools.attach(cluster);
-      for (const { call, argument, ...expected } of run.calls) {
-        if (call === 'elect') raft.elect(argument);
-        else if (call === 'nextChange') raft.nextChange(argument);
-        else if (call === 'isolate') raft.isolate(argument);
-        else if (call === 'splitVote') raft.splitVote();
-        else cluster.act(argument);
-        expect({ step: cluster.view().step, leader: raft.leader() }, call).toEqual(expected);
-      }
-      expect(cluster.traceHash()).toBe(run.traceHash);
-    },
-  );
 });

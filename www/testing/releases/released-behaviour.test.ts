@@ -8,11 +8,11 @@ import { Cluster } from '../../src/engine.js';
 import { compile } from '../../src/publish/markdown/recorder.js';
 import { Workshop } from '../../src/workshop.js';
 import { distinctCases } from '../distinct.js';
-import { RELEASES, rows } from '../examples.js';
+import { RELEASES, releasesWith, rows } from '../examples.js';
 
 const build = { Cluster, workshop: Workshop.shared(), compile };
 
-const CASES = distinctCases(RELEASES.slice(1), (release) =>
+const CASES = distinctCases(releasesWith('behaviour.jsonl'), (release) =>
   rows(release, 'behaviour.jsonl').map((row) => ({
     ...row,
     isOlderText: release === '4b4f5f8' && row.kind === 'text',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { distinctCases } from '../../../testing/distinct.js';
-import { fixture, RELEASES, type Release } from '../../../testing/examples.js';
+import { fixture, type Release, releasesWith } from '../../../testing/examples.js';
 import { describeSample } from '../../../testing/sample.js';
 import { grade } from './grade.js';
 import { record } from './record.js';
@@ -63,7 +63,10 @@ const failuresOf = (release: Release) =>
   Object.entries<{ trial: Trial; code: string; hash: string }>(JSON.parse(fixture(release, 'failures.json')));
 
 test('a failure or note of 0.1.4 and later keeps its hash', { tags: 'full' }, () => {
-  const cases = distinctCases(RELEASES.slice(4), (release) => failuresOf(release).map(([id, one]) => ({ id, ...one })));
+  const releases = releasesWith('failures.json');
+  const cases = distinctCases(releases.slice(releases.indexOf('d11af528')), (release) =>
+    failuresOf(release).map(([id, one]) => ({ id, ...one })),
+  );
   for (const { release, id, trial, code, hash } of cases)
     expect.soft(replay(plantedBug(id), trial).failure, `${id} of ${release}`).toMatchObject({ code, hash });
 });
