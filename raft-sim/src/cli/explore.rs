@@ -120,7 +120,7 @@ pub(super) fn run(args: &Args) -> CliResult {
     };
     let config = args.config().map_err(|error| in_file(&*error))?;
     let out = args.out.as_deref();
-    output::check(out)?;
+    output::check_with_input(out, args.file.as_deref())?;
     let jobs = args.jobs.map_or_else(|| std::thread::available_parallelism().map_or(1, usize::from), usize::from);
     let mut explorer = Explorer::new(config).map_err(|error| in_file(&error))?.with_threads(jobs);
     let start = Instant::now();

@@ -57,7 +57,7 @@ pub(super) fn run(args: &Args) -> CliResult {
     }
     let mut options = ExportOptions::default();
     options.heartbeats = !args.no_heartbeats;
-    output::check(args.out.as_deref())?;
+    output::check_with_input(args.out.as_deref(), args.input.as_deref())?;
     let run = match (&args.input, args.seed) {
         (Some(file), _) => run_file(file, args).map_err(|error| format!("{}: {error}", input::name(file)))?,
         (None, seed) => run_seed(seed.expect("clap requires an input or a seed"), args)?,

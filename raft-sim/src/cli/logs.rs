@@ -31,7 +31,7 @@ pub(super) struct Args {
 pub(super) fn run(args: &Args) -> CliResult {
     let logs = read(&args.logs)?;
     let out = args.out.as_deref();
-    output::check(out)?;
+    output::check_with_input(out, Some(&args.logs))?;
     let analysis = logs.analyze(args.budget);
     let text = if args.json { serde_json::to_string(&analysis)? } else { report(&analysis) };
     if out.is_some_and(input::is_stdio) {

@@ -70,6 +70,17 @@ pub(super) fn check(out: Option<&Path>) -> Result<Option<PathBuf>, String> {
     Ok(Some(partial.path.clone()))
 }
 
+/// As [`check`], for a command that reads `input`. It also fails if `out` would replace that file.
+pub(super) fn check_with_input(out: Option<&Path>, input: Option<&Path>) -> Result<(), String> {
+    let input = file(input).and_then(|path| path.canonicalize().ok());
+    match (out, check(out)?) {
+        (Some(out), Some(resolved)) if Some(&resolved) == input.as_ref() => {
+            Err(format!("{}: this file is the input; give --out another name", out.display()))
+        }
+        _ => Ok(()),
+    }
+}
+
 /// A temporary file that replaces its destination when it is finished, and is deleted otherwise.
 pub(super) struct Partial {
     partial: PathBuf,

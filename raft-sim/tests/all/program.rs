@@ -119,6 +119,32 @@ fn a_full_device_is_an_error() {
     }
 }
 
+/// Goal: no command replaces its input, however the two paths are spelled.
+#[test]
+fn an_output_that_is_the_input_is_refused() {
+    let folder = folder("input");
+    let scenario = std::fs::read_to_string(SCENARIO).unwrap();
+    let (input, link) = (folder.join("mine"), folder.join("link"));
+    let mut outs = vec![input.clone(), folder.join("../input/./mine")];
+    #[cfg(unix)]
+    std::os::unix::fs::symlink("mine", &link).unwrap();
+    outs.extend(link.is_symlink().then_some(link));
+    for (command, text) in [
+        (&["export", "--format", "mermaid"][..], scenario.as_str()),
+        (&["logs"], "S1: 1 1\nS2: 1\nS3: 1\n"),
+        (&["explore", "--without", "majority"], r#"{"servers": 2}"#),
+    ] {
+        std::fs::write(&input, text).unwrap();
+        for out in &outs {
+            let output = program(&[command, &[input.to_str().unwrap(), "--out", out.to_str().unwrap()]].concat());
+            let said = String::from_utf8(output.stderr).unwrap();
+            assert_eq!(output.status.code(), Some(2), "{command:?}: {said}");
+            assert!(said.contains("this file is the input; give --out another name"), "{said}");
+            assert_eq!(std::fs::read_to_string(&input).unwrap(), text);
+        }
+    }
+}
+
 /// Goal: a file that cannot be written, or would replace another one of the same run, is refused before the work.
 #[test]
 fn outputs_are_checked_first() {
