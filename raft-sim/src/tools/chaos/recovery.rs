@@ -165,7 +165,11 @@ impl RecordedRun {
         self.expect(|world| is_over(world) && leaders(world) == 1, TrialError::ManyLeaders)?;
         self.read_all()?;
         let is_answered = |world: &World| world.operations().iter().all(|operation| operation.returned.is_some());
-        self.expect(is_answered, TrialError::Unresolved)?;
+        // A request that no server answers ends only when its client times out.
+        let deadline = self.world().now().after(self.timeout()).after(self.world().config().clients.timeout_ms);
+        if !self.run_until(deadline, is_answered)? {
+            return Err(TrialError::Unresolved);
+        }
         self.check_write_outcomes()?;
         self.world().audit().map_err(TrialError::Confused)
     }

@@ -114,7 +114,7 @@ impl fmt::Display for TrialError {
             Self::Unsettled => {
                 f.write_str("the configuration is still joint ten election timeouts after a write succeeded")
             }
-            Self::Unresolved => f.write_str("a client has no answer ten election timeouts after all logs were equal"),
+            Self::Unresolved => f.write_str("a request has not ended ten election timeouts after its client's timeout"),
             Self::Unexplained { level, words } => write!(f, "what clients saw is not {}: {words}", level.name()),
             Self::Lapse(HealthViolation { habit: property, fact, .. }) => {
                 write!(f, "{} ({}): {fact}", property.name(), property.id())

@@ -49,7 +49,10 @@ export const diagnosis = {
       'The logs did not converge',
       'Ten election timeouts after a write, the servers still had different logs or commit indexes.',
     ],
-    L4: ['Requests did not complete', 'A client request did not complete within ten election timeouts.'],
+    L4: [
+      'Requests did not complete',
+      'A new write did not succeed within ten election timeouts, or a request never ended.',
+    ],
     L5: [
       'A membership change did not complete',
       'Ten election timeouts after a write, the configuration was still joint.',
