@@ -1,6 +1,6 @@
 //! What a node reports: its pending output and its state.
 
-use raft_core::{Event, Node, Progress, Read, ReadOutcome, Ready, Role};
+use raft_core::{Event, IgnoreReason, Node, Progress, Read, ReadOutcome, Ready, Role};
 use serde::Serialize;
 
 use crate::log::{JsConfiguration, JsEntry, JsSnapshot, JsWrite};
@@ -57,7 +57,11 @@ struct JsEvent {
 
 impl From<&Event> for JsEvent {
     fn from(event: &Event) -> Self {
-        Self { r#type: event_type(event), text: event.to_string() }
+        let advice = match event {
+            Event::MessageIgnored { reason: IgnoreReason::SnapshotTooLarge { .. }, .. } => "; raise maxSnapshotBytes",
+            _ => "",
+        };
+        Self { r#type: event_type(event), text: format!("{event}{advice}") }
     }
 }
 
