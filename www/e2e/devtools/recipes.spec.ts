@@ -98,6 +98,11 @@ test('why() prints the address of its line, and loads the sources that the link 
 test('the recipe for a read that waits gives the reason, and the read then completes', { tags }, async () => {
   const { page } = await open('#servers=3&seed=4');
   const recipe = blocksOf(REFERENCE).find(({ code }) => code.includes('readBlock'));
-  await expect(page.evaluate(recipe?.code ?? '')).resolves.toEqual({ type: 'noQuorum', have: 1, need: 2 });
+  await expect(page.evaluate(recipe?.code ?? '')).resolves.toEqual({
+    type: 'noQuorum',
+    have: 1,
+    need: 2,
+    missing: [2, 3],
+  });
   await expect(page.evaluate('raft.deliverAll(); raft.cluster.history().at(-1).outcome')).resolves.toBe('ok');
 });

@@ -10,9 +10,6 @@ export interface Voters {
 /** `old` and `new` are the halves of a joint configuration. */
 export type VoterSet = 'all' | 'old' | 'new';
 
-/** `fewer` is the half in which fewer voters agree, where it is not known which that is. */
-export type CountedVoters = VoterSet | 'fewer';
-
 /** How many of one set of voters agree, and how many a decision needs. */
 export interface VoterCount {
   of: VoterSet;
@@ -50,11 +47,8 @@ export const isQuorum = (configuration: Voters, agrees: Agrees, needsMajority = 
 export const commitVoters = ({ configuration, commitBlock }: ServerView, needsMajority: boolean): VoterSet =>
   weakestCount(configuration, (id) => !commitBlock?.missing.includes(id), needsMajority).of;
 
-/** The voters that a waiting read counts. The engine does not say who has confirmed, so only the quorum's size tells. */
-export function readVoters({ configuration, readBlock }: ServerView, needsMajority: boolean): CountedVoters {
-  if (readBlock?.type !== 'noQuorum') return 'all';
-  const [one, other] = countVoters(configuration, () => true, needsMajority).filter(
-    ({ need }) => need === readBlock.need,
-  );
-  return other ? 'fewer' : (one?.of ?? 'all');
+/** The voters that a waiting read counts. An older recorded run does not say who is missing, and gets no half. */
+export function readVoters({ configuration, readBlock }: ServerView, needsMajority: boolean): VoterSet {
+  const missing = readBlock?.missing;
+  return missing ? weakestCount(configuration, (id) => !missing.includes(id), needsMajority).of : 'all';
 }

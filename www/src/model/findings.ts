@@ -1,4 +1,4 @@
-import type { CountedVoters, VoterSet } from './cluster/majority.js';
+import type { VoterSet } from './cluster/majority.js';
 import type { ExtraTimeoutCause } from './events/extra-timeouts.js';
 import type { ReadBlock } from './index.js';
 import type { LinkFault } from './reach/reach.js';
@@ -73,7 +73,7 @@ export type Finding =
   | { kind: 'olderTerm'; leader: number; index: number; term: number; current: number; hasOwnEntry: boolean }
   | UnknownCommit
   | { kind: 'transferring'; leader: number; target: number; match: number; last: number }
-  | { kind: 'readWaits'; server: number; reads: number; block: ReadBlock; of: CountedVoters }
+  | { kind: 'readWaits'; server: number; reads: number; block: ReadBlock; of: VoterSet }
   /** The leader has nothing left to commit, but requests are unanswered. */
   | { kind: 'clientsWait'; leader: number; clients: string[] }
   | { kind: 'idle'; leader: number; term: number }

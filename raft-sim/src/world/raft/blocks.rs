@@ -1,6 +1,6 @@
 //! What is blocked at a server and why, as data.
 
-use raft_core::{CommitBlock, Node, NodeId};
+use raft_core::{CommitBlock, Node, NodeId, ReadBlock};
 
 use super::World;
 use crate::model::values::{Value, Values};
@@ -25,7 +25,13 @@ impl World {
 
     /// What the oldest read at a server waits for; `None` if none waits.
     pub fn read_blocked(&self, server: NodeId) -> Option<Values> {
-        Some(values::read(self.node(server)?.read_block()?))
+        let node = self.node(server)?;
+        let block = node.read_block()?;
+        let values = values::read(block);
+        Some(match block {
+            ReadBlock::NoQuorum { .. } => values.with("missing", Value::Servers(node.voters_unconfirmed())),
+            _ => values,
+        })
     }
 
     fn node(&self, server: NodeId) -> Option<&Node> {

@@ -2,7 +2,7 @@
 
 import type { Action, RpcView } from '../../generated/glue.js';
 import type { Fact, MessageData, ReadBlock, Refusal, TransferBlock, ViolatedData } from '../catalog/types.js';
-import type { CountedVoters, VoterSet } from '../majority.js';
+import type { VoterSet } from '../majority.js';
 import type { CommitBlock, Happening } from '../views.js';
 
 type Catalog = typeof import('./template.js');
@@ -59,12 +59,7 @@ export const isChunk = ({ offset, done }: { offset: number; done: boolean }): bo
 export const englishViolation = (data: ViolatedData): string => render('{>violation}', data);
 
 /** Which half of a joint configuration a count is about. */
-export const amongVoters = (of: CountedVoters): string =>
-  of === 'all'
-    ? ''
-    : of === 'fewer'
-      ? ' among the old or the new voters, whichever count is lower'
-      : ` among the ${of} voters`;
+export const amongVoters = (of: VoterSet): string => (of === 'all' ? '' : ` among the ${of} voters`);
 
 /** A commit that lacks a majority. The leader counts replies, so the logs may show more copies. */
 export const missingCopies = (
@@ -81,7 +76,7 @@ export const englishBlock = {
     block.type === 'noQuorum' && of !== 'all'
       ? missingCopies(server, block, of)
       : render('{>commitBlock}', { ...block, server }),
-  read: (server: number, block: ReadBlock, of: CountedVoters = 'all'): string =>
+  read: (server: number, block: ReadBlock, of: VoterSet = 'all'): string =>
     block.type === 'noQuorum' && of !== 'all'
       ? `S${server} delays a read: its leadership has ${block.have} of the ${block.need} confirmations needed${amongVoters(of)}`
       : render('{>readBlock}', { ...block, server }),

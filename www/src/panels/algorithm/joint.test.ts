@@ -111,7 +111,9 @@ async function changing(voters: number[], fault: (cluster: Cluster) => void, ser
 test.for([
   [[1, 2, 3, 4, 5], [2, 3], 'among the old voters', '在旧投票成员中'],
   [[1, 2, 4, 5], [4, 5], 'among the new voters', '在新投票成员中'],
-  [[1, 4, 5], [4, 5], 'among the old or the new voters, whichever count is lower', '较少的一方'],
+  // Both halves need two.
+  [[1, 4, 5], [4, 5], 'among the new voters', '在新投票成员中'],
+  [[1, 4, 5], [2, 3], 'among the old voters', '在旧投票成员中'],
 ] as const)(
   'a waiting read says which voters it counts: to %j without %j',
   async ([voters, down, english, chinese]) => {
