@@ -16,7 +16,7 @@ async function evaluateIn(cluster: Cluster, method: string, expression: string) 
     module: 'unmapped',
     isLive: true,
     beforeHandler: () => () => {},
-    onLine: ({ info }) => void (info.name === `Node::${method}` && results.push(evaluate(raft))),
+    onLine: ({ info }) => void ([method, `Node::${method}`].includes(info.name) && results.push(evaluate(raft))),
   });
   withDebugger({ ...step, server: () => event.server }, [], () => step.engine.debugStep());
   expect(results.length, `lines of ${method}`).toBeGreaterThan(0);
@@ -131,6 +131,15 @@ test.for(['send_entries', 'send_append', 'send_snapshot_if_needed'])(
     expect([...new Set(lines)]).toEqual(['2,6,6,6', '3,6,6,6']);
   },
 );
+
+test('a name that differs between frames says which function its value is from', async () => {
+  using cluster = await withEntries(6);
+  cluster.propose(1, 'x=2');
+  const label = 'self[Symbol.toStringTag]';
+  const inLog = await evaluateIn(cluster, 'Log::append', `[${label}, self.last_index(), self == 'Log']`);
+  expect(inLog[0]).toEqual(['Log (in Log::append)', 6, true]);
+  expect(new Set(await evaluateIn(cluster, 'send_entries', label))).toEqual(new Set([undefined]));
+});
 
 test('a variant with fields equals its name, and keeps its fields', async () => {
   using cluster = await withEntries(6);

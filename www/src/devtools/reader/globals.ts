@@ -1,6 +1,6 @@
 // Hover, watches and the conditions of breakpoints evaluate JavaScript, which finds a Rust name only if it is a global.
 
-import { type Fields, OPTION, type Value } from '../debug-engine/rust-value.js';
+import { type Fields, OPTION, typeNameOf, type Value } from '../debug-engine/rust-value.js';
 import { noteRead } from './condition-hint.js';
 import type { Frame, Frames } from './frames.js';
 
@@ -32,17 +32,33 @@ export function withRustGlobals<T>(frames: Frames, work: () => T): T {
   }
 }
 
-/** The value in the innermost active function that has the name. */
+/** The value in the innermost active function that has the name. No API tells which frame the user has selected. */
 function lookUp({ stack, table }: Frames, name: string, outside: () => unknown): unknown {
   // At its first instruction, a function has no frame yet. Only the stack trace shows that it is active.
   const paused = table.functions[Number(/wasm-function\[(\d+)\]/.exec(String(new Error().stack))?.[1])];
   const isFollowerName = FOLLOWER_NAMES.includes(name);
   const hasName = ({ names }: Frame['info']) => names.includes(name) || (isFollowerName && names.includes(POSITION));
   if (paused && paused !== stack.at(-1)?.info && hasName(paused)) return null;
-  const frame = stack.findLast(({ info }) => hasName(info));
-  if (!frame) return outside();
-  return (isFollowerName ? followerValue(frame, name) : undefined) ?? variable(frame, name);
+  const valueIn = (frame: Frame) => (isFollowerName ? followerValue(frame, name) : undefined) ?? variable(frame, name);
+  const frames = stack.filter(({ info }) => hasName(info));
+  const innermost = frames.at(-1);
+  if (!innermost) return outside();
+  const value = valueIn(innermost);
+  return frames.every((frame) => valueIn(frame) === value) ? value : withOrigin(value, innermost.info.name);
 }
+
+/** A copy that a debugger shows as `Log (in Log::append)`. A number or a string cannot carry such a label. */
+function withOrigin(value: Value, functionName: string): Value {
+  if (typeof value !== 'object' || value === null) return value;
+  const isList = Array.isArray(value);
+  // Chrome ignores the tag of a plain array.
+  const copy = Object.setPrototypeOf(isList ? new LabelledList() : {}, Object.getPrototypeOf(value));
+  const label = `${isList ? 'Array' : typeNameOf(value)} (in ${functionName})`;
+  Object.defineProperties(copy, Object.getOwnPropertyDescriptors<object>(value));
+  return Object.freeze(Object.defineProperty(copy, Symbol.toStringTag, { value: label }));
+}
+
+class LabelledList extends Array {}
 
 const variable = ({ info, values }: Frame, name: string): Value => values[info.names.indexOf(name)] ?? null;
 
