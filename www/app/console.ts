@@ -70,9 +70,22 @@ export function exposeAsRaft(element: RaftPlayground): void {
 
 const prototypeOf = (element: RaftPlayground): RaftPlayground => Object.getPrototypeOf(element);
 
-function pause(this: RaftPlayground, argument?: unknown): void {
+type Server = number | string | { id?: unknown };
+
+/**
+ * `pause` and `remove` are the element's methods, and take no server. They must refuse one even before the console API and
+ * `RaftError` are loaded. `advice` gets the server as source text.
+ */
+function refuseServer(server: Server | undefined, advice: (source: string) => string): void {
+  const id = typeof server === 'object' ? server?.id : server;
+  if (!/^(s?\d+|leader)$/i.test(String(id))) return;
+  const source = id === 'leader' ? 'raft.leader()' : JSON.stringify(id);
+  throw Object.assign(new TypeError(advice(source)), { code: 'invalidArgument' });
+}
+
+function pause(this: RaftPlayground, server?: Server): void {
+  refuseServer(server, (id) => `raft.pause() stops playback. To pause a server, call raft.cluster.pause(${id}).`);
   prototypeOf(this).pause.call(this);
-  this.debugTarget.advice?.afterPause(argument);
 }
 
 function seek(this: RaftPlayground, step: number): void {
@@ -81,11 +94,8 @@ function seek(this: RaftPlayground, step: number): void {
   if (pendingLoads === 0) this.debugTarget.advice?.afterSeek(step);
 }
 
-/** `raft.remove(3)` must not take the element off the page, even before the console API and `RaftError` are loaded. */
-function remove(this: RaftPlayground, server?: number | string | { id?: unknown }): void {
-  const id = typeof server === 'object' ? server?.id : server;
-  if (/^(s?\d+|leader)$/i.test(String(id)))
-    throw new TypeError(`To remove a server, call raft.changeMembership({ remove: ${JSON.stringify(id)} }).`);
+function remove(this: RaftPlayground, server?: Server): void {
+  refuseServer(server, (id) => `To remove a server, call raft.changeMembership({ remove: ${id} }).`);
   prototypeOf(this).remove.call(this);
 }
 

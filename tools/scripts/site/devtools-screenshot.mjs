@@ -45,7 +45,7 @@ export async function screenshotDevtools(siteUrl, path) {
 
     await page.evaluate(() => {
       raft.cluster.runScript();
-      void raft.stepInto(raft.cluster.events({ limit: 10_000 }).find(({ kind }) => kind === 'voteDenied').id);
+      void raft.stepInto(raft.cluster.events().find(({ kind }) => kind === 'voteDenied').id);
     });
     await tools.getByText('Debugger paused').waitFor();
     await stepToRefusal(tools);

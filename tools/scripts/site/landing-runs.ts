@@ -24,7 +24,7 @@ export async function refusalLink(scenario: string): Promise<string> {
   const cluster = await Cluster.fromScenario(await scenarioJson(scenario));
   try {
     cluster.runScript();
-    const refusal = cluster.events({ limit: 10_000 }).find(({ kind }) => kind === 'voteDenied');
+    const refusal = cluster.events().find(({ kind }) => kind === 'voteDenied');
     if (!refusal) throw new Error(`no vote is refused in ${scenario}: update tools/scripts/site/landing-rust.mjs`);
     cluster.seek(refusal.step);
     return await cluster.link();

@@ -206,15 +206,15 @@ test("the element's own methods answer a guess, and elect and nextChange work on
     await expect(page.evaluate((it) => Reflect.apply(raft.remove, raft, [it]), server)).rejects.toThrow(
       'raft.changeMembership({ remove: ',
     );
+  await expect(page.evaluate(() => Reflect.apply(raft.pause, raft, [2]))).rejects.toThrow('raft.cluster.pause(2)');
   const result = await page.evaluate(() => {
-    Reflect.apply(raft.pause, raft, [2]);
     raft.seek((raft.cluster?.view().headStep ?? 0) + 60);
     raft.elect(3);
     raft.elect(2);
     return [raft.leader(), raft.nextChange().length > 0, raft.playing];
   });
   expect(result).toEqual([2, true, false]);
-  for (const text of ['raft.cluster.pause(2)', 'raft.step(60)', '(3 calls, '])
+  for (const text of ['raft.step(60)', '(3 calls, '])
     await expect.poll(() => logged.filter((line) => line.includes(text))).toHaveLength(1);
   await page.evaluate(() => raft.remove());
   await expect(page.evaluate(() => raft.isConnected)).resolves.toBe(false);

@@ -22,7 +22,7 @@ export function raftState(cluster: Cluster): string {
   const violated = [...new Set(cluster.violations().map(({ invariant, name }) => `${invariant} ${name}`))];
   return section(`${timeMs} ms, line ${cluster.linesCarriedOut()}`, lines, {
     'in flight': messages.map(({ kind, from, to }) => `${kind} ${from}>${to}`),
-    clients: operations(cluster.history({ limit: 100_000 })),
+    clients: operations(cluster.history()),
     violated,
   });
 }

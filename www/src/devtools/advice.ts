@@ -1,13 +1,11 @@
 // Advice for calls that are valid, but probably did not do what the user expected.
 
-import { serverId } from '../engine/references.js';
 import type { Cluster } from '../engine.js';
 import { en } from '../i18n/en/index.js';
-import { type Frame, leaderOf } from '../model/index.js';
+import type { Frame } from '../model/index.js';
 import type { RecordedMove } from '../model/staging-move.js';
 import { describeStaging } from '../narration/staging/describe.js';
 import { isManual } from './manual-delivery.js';
-import type { ConsoleServer } from './servers.js';
 import type { DebugTarget } from './target.js';
 
 /** The most that `step` executes, and that `Cluster.events` returns. */
@@ -25,6 +23,11 @@ export function warnIfFailed(cluster: Cluster, recorded: RecordedMove): void {
   console.warn('%s', sentences.join(' '));
 }
 
+export function warnOfOmittedEvents(since: number, returned: number, total: number): void {
+  const call = `raft.cluster.events({ since: ${since}, limit: ${Math.min(total - returned, MAX_COUNT)} })`;
+  console.warn('%s', `The result has only the last ${returned} of ${total} events. ${call} returns earlier ones.`);
+}
+
 /** Prints each kind of advice once. It never throws, and never changes the run. */
 export class Advice {
   readonly #target: DebugTarget;
@@ -32,16 +35,6 @@ export class Advice {
 
   constructor(target: DebugTarget) {
     this.#target = target;
-  }
-
-  /** `pause` may be a listener, so its argument can be anything. */
-  afterPause(argument: unknown): void {
-    const frame = argument === undefined ? null : this.#frame();
-    if (!frame) return;
-    const server = argument as ConsoleServer;
-    const id = server === 'leader' ? leaderOf(frame)?.id : serverId(server);
-    if (!frame.servers.some((one) => one.id === id)) return;
-    this.#give('afterPause', `raft.pause() stops playback. To pause S${id}, call raft.cluster.pause(${id}).`);
   }
 
   afterSeek(step: number): void {
@@ -56,16 +49,6 @@ export class Advice {
     );
   }
 
-  /** A callback of `forEach` or `map` gets two more arguments, which is no mistake. */
-  ignoredArgument(call: 'tick' | 'deliver' | 'drop', first: unknown, ignored: unknown[]): void {
-    const given = [first, ...ignored];
-    if (ignored.length !== 1 || !given.every((it) => typeof it === 'number' || typeof it === 'string')) return;
-    const [a, b] = given.map((it) => JSON.stringify(it));
-    const meant = call === 'tick' ? `tickServer(${a}, ${b})` : `${call}({ from: ${a}, to: ${b} })`;
-    const takes = call === 'tick' ? 'the milliseconds for all servers' : 'a message or its id';
-    this.#give(call, `raft.${call} takes only ${takes}, and ignores ${b}. Did you mean raft.${meant}?`);
-  }
-
   afterReplay(cluster: Cluster): void {
     if (!isManual(cluster)) return;
     this.#give(
@@ -78,14 +61,6 @@ export class Advice {
     this.#give(
       'nodeOutsideDebugger',
       `raft.node() works only while the debugger is paused in Rust. For the state of S${id}, call raft.inspect(${id}).`,
-    );
-  }
-
-  eventsOmitted(since: number, returned: number, total: number): void {
-    const call = `raft.cluster.events({ since: ${since}, limit: ${Math.min(total - returned, MAX_COUNT)} })`;
-    this.#give(
-      'eventsOmitted',
-      `The result has only the last ${returned} of ${total} events. ${call} returns earlier ones.`,
     );
   }
 

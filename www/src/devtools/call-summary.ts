@@ -51,7 +51,7 @@ export class CallSummary {
     // In Node, the standard output belongs to the program.
     if (!('document' in globalThis)) return;
     const all = [...this.#quoted, ...events.filter(isQuotable)];
-    const highest = Math.max(...all.map(rankOf));
+    const highest = all.reduce((rank, event) => Math.max(rank, rankOf(event)), 0);
     this.#quoted = all.filter((event) => rankOf(event) === highest).slice(-MAX_QUOTED);
     for (const event of this.#quoted)
       if (!this.#sentences.has(event)) this.#sentences.set(event, sentenceOf(cluster, event));

@@ -15,7 +15,7 @@ import type { Membership } from '../generated/glue.js';
 import type { SourceLine } from '../model/algorithm/source.js';
 import { leaderOf } from '../model/index.js';
 import { EVENT_GROUPS, type ListedBreakpoint } from '../model/lab/breakpoints.js';
-import { Advice } from './advice.js';
+import { Advice, warnOfOmittedEvents } from './advice.js';
 import { type BreakOn, breakOn } from './break-on.js';
 import { CallSummary } from './call-summary.js';
 import { sourceBase } from './debug-engine/debug-module.js';
@@ -26,6 +26,7 @@ import { beforePause } from './debug-engine/paused-page.js';
 import { isPaused, steppedInput, steppedNode, warnIfPaused } from './debug-engine/paused-step.js';
 import { type NodeVariables, type StepIntoOptions, type SteppedInto, stepInto } from './debug-engine/step-into.js';
 import { Driver, storeOf } from './driver.js';
+import { refuseExtraArguments } from './extra-arguments.js';
 import { helpText, withExample } from './help.js';
 import { causeChain, diff, type EventRef } from './history.js';
 import { ManualDeliveryWatch } from './manual-delivery.js';
@@ -44,8 +45,8 @@ export interface NextChangeOptions {
 }
 
 /**
- * The console API. An action pauses playback, stops at `breakOn` and returns its events. A wrong argument throws a `RaftError`
- * and changes nothing. A server is a number, a name such as `'S1'`, or `'leader'`.
+ * The console API. An action pauses playback, stops at `breakOn` and returns its events. Of more than 100,000, it returns the last,
+ * with a warning. A wrong or extra argument throws a `RaftError` and changes nothing. A server is a number, a name such as `'S1'`, or `'leader'`.
  */
 export interface RaftConsole {
   /** `null` until the element is ready. */
@@ -95,7 +96,7 @@ export interface RaftConsole {
   crash(server: ConsoleServer, options?: { loseUnsynced?: boolean }): RaftEvent[];
   /** Restarts a crashed server. */
   restart(server: ConsoleServer): RaftEvent[];
-  /** Cuts every link between different groups. */
+  /** Splits the network into these groups, and one more of the other servers. It replaces an earlier partition. */
   partition(groups: ConsoleServer[][]): RaftEvent[];
   /** The Sandbox's Isolate: cuts every link of a server. `heal` reconnects it. */
   isolate(server: ConsoleServer): RaftEvent[];
@@ -103,7 +104,7 @@ export interface RaftConsole {
   heal(): RaftEvent[];
   /** Makes a server take a snapshot and compact its log. */
   snapshot(server: ConsoleServer): RaftEvent[];
-  /** Asks the leader, or `server`, to change the membership. */
+  /** Asks the leader, or `server`, to change the membership, as `Cluster.changeMembership` does. */
   changeMembership(change: WithServers<Membership>, options?: { server?: ConsoleServer }): RaftEvent[];
   /** Repeats every further step in the debug engine, so that it stops at breakpoints in Rust. `false` ends that. */
   debugRun(on?: boolean): Promise<void>;
@@ -119,14 +120,14 @@ export interface RaftConsole {
   log(server: ConsoleServer): LogEntry[];
   /** The latest event up to the current step, optionally of one kind. */
   last(kind?: EventKind): RaftEvent | undefined;
-  /** Executes `n` steps, or fewer if a breakpoint is hit. Returns their events, at most the last 1,000. */
+  /** Executes `n` steps, or fewer if a breakpoint is hit. Returns their events. */
   step(n?: number): RaftEvent[];
   /**
    * Steps past heartbeats to the next change, such as a vote, a new entry, a commit or a fault.
    * In an idle cluster, it gives up after two election timeouts.
    */
   nextChange(options?: NextChangeOptions): RaftEvent[];
-  /** Runs for `ms` of simulated time, or until a breakpoint is hit, for at most 1,000,000 steps. Returns the events, at most the last 1,000. */
+  /** Runs for `ms` of simulated time, or until a breakpoint is hit, for at most 1,000,000 steps. Returns the events. */
   run(ms: number): RaftEvent[];
   /** Prints and returns the chain of causes of an event, which ends with the event. Without one, it explains the current step. */
   why(event?: EventRef): RaftEvent[];
@@ -155,7 +156,8 @@ export interface RaftConsole {
   tracks(on?: boolean): void;
 }
 
-const MAX_EVENTS = 1_000;
+/** A call has acted before it knows its number of events, so it cannot refuse to return millions. */
+const MAX_EVENTS = 100_000;
 /** So that a mistyped number cannot freeze the tab for good. */
 const MAX_STEPS = 1_000_000;
 /** `MAX_TIME_MS` of the simulator. */
@@ -203,7 +205,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
     const { step, events: until } = run.frame().header;
     // A seek from a paused debugger may have gone back.
     const total = Math.max(0, until - since);
-    if (total > MAX_EVENTS) advice.eventsOmitted(since, events.length, total);
+    if (total > MAX_EVENTS) warnOfOmittedEvents(since, events.length, total);
     const isReplayed = (event: RaftEvent) => event.kind === 'delivered' && event.step <= headStep;
     if (branch === run.frame().header.branch && events.some(isReplayed)) advice.afterReplay(run);
     if (!isSilent) summary.add(run, step, events, total);
@@ -213,12 +215,8 @@ export function createConsole(target: DebugTarget): RaftConsole {
   const drive = (name: keyof RaftConsole, work: (driver: Driver) => void) =>
     withExample(name, () => eventsOf(() => work(new Driver(target, cluster(), breakpoints())), name === 'manual'));
   const act = (name: keyof RaftConsole, action: (run: Cluster) => ActOutcome) => drive(name, (it) => it.act(action));
-  const onMessage =
-    (name: 'deliver' | 'drop'): RaftConsole['deliver'] =>
-    (message, ...ignored: unknown[]) => {
-      advice.ignoredArgument(name, message, ignored);
-      return act(name, (run) => run[name](withIds<MessageRef>(message)));
-    };
+  const onMessage = (name: 'deliver' | 'drop', message: WithServers<MessageRef>) =>
+    act(name, (run) => run[name](withIds<MessageRef>(message)));
 
   const api: RaftConsole = {
     get cluster() {
@@ -226,10 +224,9 @@ export function createConsole(target: DebugTarget): RaftConsole {
     },
     help: () => console.info(helpText()),
     play: () => target.play(),
-    pause(argument?: unknown) {
+    pause() {
       target.breakpoints()?.requestPause();
       target.pause();
-      advice.afterPause(argument);
     },
     seek(step) {
       withExample('seek', () => target.seek(is.integer(0)(step, 'step')));
@@ -240,17 +237,16 @@ export function createConsole(target: DebugTarget): RaftConsole {
       const back = withExample('stepBack', () => is.integer(0)(n, 'n'));
       api.seek(Math.max(0, cluster().frame().header.step - back));
     },
-    tick(ms = 1, ...ignored: unknown[]) {
-      advice.ignoredArgument('tick', ms, ignored);
+    tick(ms = 1) {
       const events = withExample('tick', () => api.run(ms));
       target.refresh();
       return events;
     },
     tickServer: (server, n) => act('tickServer', (run) => run.tickServer(id(server), n)),
     // `raft.messages()[9]` can pass `undefined`, which does not ask for the oldest message.
-    deliver: (...given) => (given.length > 0 ? onMessage('deliver')(...given) : onMessage('deliver')({})),
+    deliver: (...given) => onMessage('deliver', given.length > 0 ? given[0] : {}),
     deliverAll: (options = {}) => drive('deliverAll', (it) => it.deliverAll(withIds<DeliveryOptions>(options))),
-    drop: onMessage('drop'),
+    drop: (message) => onMessage('drop', message),
     manual(on = true) {
       drive('manual', (it) => it.setManual(is.boolean(on, 'on')));
       manualDelivery.restart();
@@ -280,7 +276,8 @@ export function createConsole(target: DebugTarget): RaftConsole {
       act('isolate', (run) => {
         const isolated = run.inspect(id(server)).id;
         const others = run.frame().servers.flatMap((other) => (other.id === isolated ? [] : other.id));
-        return run.partition([[isolated], others]);
+        // Unlike the method, the action keeps an earlier partition.
+        return run.act({ type: 'partition', groups: [[isolated], others] });
       }),
     heal: () => drive('heal', (it) => it.heal()),
     snapshot: (server) => act('snapshot', (run) => run.snapshot(id(server))),
@@ -306,7 +303,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
     log(server) {
       const { commitIndex } = cluster().inspect(id(server));
       return cluster()
-        .log(id(server), 1, is.MAX_LOG_WINDOW)
+        .log(id(server))
         .entries.map((entry) => new LogEntry(entry, commitIndex));
     },
     last(kind) {
@@ -392,6 +389,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
     input: steppedInput,
     tracks: (on = true) => setTracks(is.boolean(on, 'on')),
   };
+  refuseExtraArguments(api);
   // `Object.assign(element, api)` must leave these members of the element alone: it has its own, and the API calls them.
   for (const name of ['cluster', 'play', 'pause', 'seek', 'stepBack'])
     Object.defineProperty(api, name, { enumerable: false });

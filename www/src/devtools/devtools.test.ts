@@ -205,20 +205,6 @@ async function campaigning() {
   return { cluster, raft, warnings: () => warn.mock.calls.map(([, text]) => text) };
 }
 
-test('an ignored argument changes nothing, and the warning names the call that was meant', async () => {
-  const { cluster, raft, warnings } = await campaigning();
-  [1].forEach(raft.tick);
-  expect(warnings()).toEqual([]);
-  expect(Reflect.apply(raft.deliver, raft, [1, 3])).toContainEqual(expect.objectContaining({ server: 2 }));
-  Reflect.apply(raft.tick, raft, [1, 300]);
-  expect(cluster.view().timeMs).toBe(2);
-  expect(warnings()).toEqual([
-    expect.stringContaining('raft.deliver({ from: 1, to: 3 })'),
-    expect.stringContaining('raft.tickServer(1, 300)'),
-  ]);
-  expect(raft.deliver({ from: 1, to: 3 })).toContainEqual(expect.objectContaining({ server: 3 }));
-});
-
 test('under manual delivery, a replay of deliveries says how to branch, and that advice works', async () => {
   const { cluster, raft, warnings } = await campaigning();
   const delivers = () => raft.tick(5).some(({ kind }) => kind === 'delivered');

@@ -281,6 +281,6 @@ test('a call that stops at its limit of steps warns', { tags: 'full' }, async ()
   raft.tick(1e8);
   expect(warnings).toEqual([
     expect.stringContaining(`Stopped at ${cluster.frame().header.timeMs} ms, before`),
-    expect.stringContaining('only the last 1000'),
+    expect.stringContaining('only the last 100000 of'),
   ]);
 });

@@ -1,7 +1,7 @@
 // The actions of the console. Unlike those of `Cluster`, they stop at breakpoints, and each call is one step for Undo.
 
 import type { DeliveryOptions } from '../engine/cluster.js';
-import type { FrameLink } from '../engine/frame.js';
+import { isBroken, pairsWith } from '../engine/links.js';
 import * as shapes from '../engine/shapes.js';
 import { spareToAdd } from '../engine/waiting/submit.js';
 import type { Action, ActOutcome, Cluster } from '../engine.js';
@@ -81,7 +81,9 @@ export class Driver {
   /** The mode is part of the run, so Undo, seeks and links keep it. */
   setManual(on: boolean): void {
     const type = on ? 'holdLink' : 'releaseLink';
-    this.#actAll(this.#pairs(({ held }) => Boolean(held) !== on).map((pair) => ({ type, ...pair })));
+    this.#actAll(
+      pairsWith(this.#cluster.frame(), ({ held }) => Boolean(held) !== on).map((pair) => ({ type, ...pair })),
+    );
     const store = storeOf(this.#target);
     // The notice covers a log, so the next action removes it. The links keep their marks.
     if (on && store)
@@ -90,16 +92,8 @@ export class Driver {
 
   /** The action `heal` would also release the messages that wait for a manual delivery. */
   heal(): void {
-    const broken = this.#pairs(({ cut, flapping }) => cut + flapping > 0);
+    const broken = pairsWith(this.#cluster.frame(), isBroken);
     this.#actAll(isManual(this.#cluster) ? broken.map((pair) => ({ type: 'mend', ...pair })) : [{ type: 'heal' }]);
-  }
-
-  /** The pairs of servers whose link matches in either direction. */
-  #pairs(matches: (link: FrameLink) => boolean): { a: number; b: number }[] {
-    const frame = this.#cluster.frame();
-    return frame.servers
-      .flatMap(({ id: a }) => frame.servers.slice(a).map(({ id: b }) => ({ a, b })))
-      .filter(({ a, b }) => [frame.link(a, b), frame.link(b, a)].some((link) => link && matches(link)));
   }
 
   #actAll(actions: Action[]): void {

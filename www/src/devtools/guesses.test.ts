@@ -28,18 +28,41 @@ async function start() {
   return { cluster, raft: attach(cluster) };
 }
 
-test('pause and node with a server name the call that was meant, once', async () => {
+test('node with a server names the call that was meant, once', async () => {
+  const { raft } = await start();
+  for (const server of ['S2', 3] as const) expect(raft.node(server)).toBeUndefined();
+  expect(warnings).toEqual([expect.stringContaining('raft.inspect(2)')]);
+});
+
+test.for([
+  ['pause', [2], 'raft.cluster.pause(2)'],
+  ['pause', ['leader'], 'raft.cluster.pause(raft.leader())'],
+  ['drop', [1, 3], 'raft.drop({ from: 1, to: 3 })'],
+  ['deliver', [1, 'S3'], 'raft.deliver({ from: 1, to: "S3" })'],
+  ['tick', [1, 300], 'raft.tickServer(1, 300)'],
+  ['isolate', [1, 2], 'raft.partition([[1, 2]])'],
+  ['timeout', [2, 3], 'raft.timeout(2); raft.timeout(3)'],
+  ['heal', [1, 2], 'raft.cluster.reconnect(1, 2)'],
+] as const)(
+  '%s with the arguments %j throws before it acts, and names what was meant',
+  async ([name, given, meant]) => {
+    const { cluster, raft } = await start();
+    raft.timeout(1);
+    const before = cluster.view();
+    expect(() => Reflect.apply(raft[name], raft, given)).toThrow(
+      expect.objectContaining({ code: 'invalidArgument', message: expect.stringContaining(meant) }),
+    );
+    expect(cluster.view()).toEqual(before);
+  },
+);
+
+test('a method works as a callback, and isolate keeps an earlier isolation', async () => {
   const { cluster, raft } = await start();
-  const hash = cluster.stateHash();
-  for (const server of ['S2', 3] as const) {
-    Reflect.apply(raft.pause, raft, [server]);
-    expect(raft.node(server)).toBeUndefined();
-  }
-  expect(warnings).toEqual([
-    expect.stringContaining('raft.cluster.pause(2)'),
-    expect.stringContaining('raft.inspect(2)'),
-  ]);
-  expect(cluster.stateHash()).toBe(hash);
+  raft.timeout(1);
+  raft.messages().forEach(raft.drop);
+  expect(raft.messages()).toEqual([]);
+  [1, 2].forEach(raft.isolate);
+  expect([cluster.frame().cut(1, 3), cluster.frame().cut(2, 3)]).toEqual([true, true]);
 });
 
 test('a seek beyond the end says how to go on, once', async () => {
@@ -51,13 +74,13 @@ test('a seek beyond the end says how to go on, once', async () => {
   expect(warnings).toEqual(['The run so far ends at step 10. raft.step(50) goes on to step 60.']);
 });
 
-test('a shortened result names the call that returns the rest, once', async () => {
+test('a long call returns all of its events', async () => {
   const { cluster, raft } = await start();
   const since = cluster.frame().header.events;
-  const events = raft.run(10_000);
-  raft.run(10_000);
-  expect(events).toHaveLength(1000);
-  expect(warnings).toEqual([expect.stringContaining(`since: ${since}, limit: ${(events[0]?.id ?? 0) - since} }`)]);
+  const { length } = raft.run(10_000);
+  expect(length).toBeGreaterThan(1_000);
+  expect(length).toBe(cluster.frame().header.events - since);
+  expect(warnings).toEqual([]);
 });
 
 test('stepping into an earlier step says how to show it, once', async () => {

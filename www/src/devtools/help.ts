@@ -37,7 +37,10 @@ const GROUPS = {
   },
   'Inject faults': {
     isolate: ['raft.isolate(2)', 'Cut every link of a server.'],
-    partition: ['raft.partition([[1], [2, 3]])', 'Cut the links between groups.'],
+    partition: [
+      'raft.partition([[1], [2, 3]])',
+      'Split the network. The other servers form one more group, and an earlier partition ends.',
+    ],
     heal: ['raft.heal()', 'Reconnect all links.'],
     restart: ['raft.restart(2)', 'Restart a crashed server from its disk.'],
     timeout: ['raft.timeout(1)', "Fire a server's election timer."],
@@ -48,7 +51,7 @@ const GROUPS = {
     snapshot: ['raft.snapshot(1)', 'Take a snapshot and compact the log.'],
     changeMembership: [
       'raft.changeMembership({ addLearner: 4 })',
-      'Add a spare as a learner. Once it has caught up, { addVoter: 4 } promotes it. Also: remove, demote, and { voters, learners }, which removes every server that it does not list.',
+      'Add a spare as a learner. Once it has caught up, { addVoter: 4 } promotes it. Also: remove, demote, and { voters: [1, 2, 4] }, which replaces all voters at once.',
     ],
   },
   'Inspect state and events': {

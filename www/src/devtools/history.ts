@@ -66,7 +66,7 @@ function variables(cluster: Cluster): Map<string, unknown> {
     const set = (name: string, value: unknown) => all.set(`S${id}.${name}`, value);
     for (const [name, value] of Object.entries(fields)) set(name, value);
     const { leader, state, progress } = cluster.inspect(id);
-    const { lastIncludedIndex, entries } = cluster.log(id, 1, is.MAX_LOG_WINDOW);
+    const { lastIncludedIndex, entries } = cluster.log(id);
     set('leader', leader);
     set('lastIncludedIndex', lastIncludedIndex);
     for (const { index, term, text } of entries) set(`log[${index}]`, `term ${term}: ${text}`);

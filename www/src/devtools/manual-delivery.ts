@@ -1,8 +1,8 @@
 // Manual delivery is part of the run, so a seek, Undo, Heal or another run can end it. The console then says so.
 
+import { holdsEveryLink } from '../engine/links.js';
 import { onSettledChange } from '../engine/settled-change.js';
 import type { Cluster } from '../engine.js';
-import { holdsEveryLink } from '../model/reach/links.js';
 import { whileAlive } from '../state/failure.js';
 import type { DebugTarget } from './target.js';
 

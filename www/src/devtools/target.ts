@@ -16,8 +16,8 @@ export interface DebugTarget {
   seek(step: number): void;
   /** Pauses and executes `n` steps, or fewer if a breakpoint is hit. */
   step(n: number): void;
-  /** The console API sets this for the site, where `raft.pause` and `raft.seek` are the element's methods. */
-  advice?: { afterPause(argument: unknown): void; afterSeek(step: number): void };
+  /** The console API sets this for the site, where `raft.seek` is the element's method. */
+  advice?: { afterSeek(step: number): void };
   /** Redraws, after the breakpoints have changed. */
   refresh(): void;
   /** Calls `listener` whenever another cluster has replaced the current one. */

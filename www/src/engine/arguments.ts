@@ -13,8 +13,6 @@ export type Check<T> = (value: unknown, path: string) => T;
 export const MAX_SERVERS = 25;
 /** Longest scenario or recording, in characters. */
 export const MAX_JSON = 64_000_000;
-/** The most entries that `Cluster.log` returns. */
-export const MAX_LOG_WINDOW = 1_000_000;
 const MAX_TEXT = 8_192;
 export const MAX_MS = 1e12;
 const MAX_LIST = 256;

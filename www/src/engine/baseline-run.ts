@@ -2,6 +2,7 @@ import type { Action, BranchView, LogWindow, OperationView, Scenario, ServerDeta
 import type { ContrastEventView, ContrastView, Design, LoadConfig, QuorumsView } from '../generated/workshop-glue.js';
 import type { ContrastCluster, ContrastState } from './contrast.js';
 import { encodeFrame, FRAME_LAYOUT, Frame, MEMBER, MESSAGE_KIND, ROLE, STATUS } from './frame.js';
+import { ALL_EVENTS } from './last-events.js';
 import type { ActOutcome } from './outcome.js';
 import { engineError } from './reasons.js';
 import { type ServerRef, serverId } from './references.js';
@@ -76,7 +77,7 @@ class BaselineState implements RunState {
     return { server: this.inspect(server).id, ...indexes, entries: [] };
   }
 
-  history({ since = 0, limit = 1_000 } = {}): OperationView[] {
+  history({ since = 0, limit = ALL_EVENTS } = {}): OperationView[] {
     return this.#source.history(since, limit);
   }
 
@@ -142,7 +143,7 @@ export class BaselineRun extends BaselineState implements RunWith<'act'> {
     const { branch, step, headStep } = this.view();
     if (branch !== this.#known.branch) this.#known = { branch, events: 0, facts: [] };
     const known = this.#known;
-    const read = (state: ContrastState) => state.events(known.events, MOST);
+    const read = (state: ContrastState) => state.events(known.events, ALL_EVENTS);
     for (const event of step === headStep ? read(this.cluster) : this.cluster.readAt(headStep, read)) {
       if (event.fact) known.facts.push(event);
       known.events++;
@@ -150,7 +151,7 @@ export class BaselineRun extends BaselineState implements RunWith<'act'> {
     return known.facts;
   }
 
-  markers({ since = 0, limit = MOST } = {}): Marker[] {
+  markers({ since = 0, limit = ALL_EVENTS } = {}): Marker[] {
     const marked = this.facts().filter(({ id, name }) => id >= since && Object.hasOwn(MARKED, name));
     return marked.slice(0, limit).map(markerOf);
   }
@@ -235,7 +236,6 @@ function markerOf({ id, step, timeMs, server, name, sentence }: ContrastEventVie
 }
 
 /** More than any run has. */
-const MOST = 0xffff_ffff;
 const TRAFFIC: Partial<LoadConfig> = { clients: 5, thinkMs: 40, keys: 2, operations: { get: 2, put: 1 } };
 const MARKED = { crashed: 'fault', restarted: 'fault', staleRead: 'violation', conflict: 'violation' } as const;
 

@@ -12,6 +12,7 @@ import type {
 } from '../generated/workshop-glue.js';
 import * as is from './arguments.js';
 import type { RecordedCall } from './error.js';
+import { ALL_EVENTS } from './last-events.js';
 import { Cursor, creationError, engineOf, type InstanceState } from './loading/cursor.js';
 import { arriving, instantiate, instantiateOrRefetch, type WasmSource, workshopModule } from './loading/module.js';
 
@@ -97,13 +98,13 @@ export class ContrastCluster {
   }
 
   /** The events up to the current step, starting at index `since`. */
-  events(since = 0, limit = 10_000): ContrastEventView[] {
+  events(since = 0, limit = ALL_EVENTS): ContrastEventView[] {
     const [first, most] = [asNumber(since, 'since'), asNumber(limit, 'limit')];
     return this.#cursor.look((s) => s.events(first, most));
   }
 
   /** The client operations as of the current step, starting at index `since`. */
-  history(since = 0, limit = 10_000): OperationView[] {
+  history(since = 0, limit = ALL_EVENTS): OperationView[] {
     const [first, most] = [asNumber(since, 'since'), asNumber(limit, 'limit')];
     return this.#cursor.look((s) => s.history(first, most));
   }

@@ -16,7 +16,9 @@ export const server: is.Check<number> = (value, path) => {
     throw value === null ? withNullHint(error as RaftError) : error;
   }
 };
-const named = is.object({ server: (value, path) => server(serverId(value as ServerRef), path) });
+/** A server's id, its name, or an object that describes it. */
+export const serverRef: is.Check<number> = (value, path) => server(serverId(value as ServerRef), path);
+const named = is.object({ server: serverRef });
 /** The server that a request goes to, if the options name one. */
 export const at = (options: { server?: number }): { server?: number } => named(options, 'options');
 export const rule: is.Check<RuleName> = (value, path) => {

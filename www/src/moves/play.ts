@@ -78,7 +78,7 @@ function buildRequests(cluster: Cluster, kind: 'write' | 'read', key: string): A
 function nextValue(cluster: Cluster, key: string): number {
   // The value of a write that no server has accepted is used again.
   const asked = cluster
-    .history({ limit: 1_000_000 })
+    .history()
     .flatMap((one) => (one.key === key && !(one.outcome === 'fail' && one.server === null) ? one.value : []));
   const logged = cluster
     .frame()

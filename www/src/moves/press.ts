@@ -1,6 +1,7 @@
 // Runs the commands of an author's button on the reader's cluster. Only a figure with buttons loads this module and the
 // parser that it imports.
 
+import { lastPartitionMs } from '../engine/actions/partition.js';
 import type { Cluster } from '../engine/cluster.js';
 import { ROLE, STATUS } from '../engine/frame.js';
 import { isMember } from '../model/cluster/configurations.js';
@@ -41,14 +42,6 @@ const APPLIES_TO: Record<
 
 /** The time of a partition that a skipped `heal` has ended. With no link left to repair, that `heal` is not among the events. */
 const endedPartitions = new WeakMap<Cluster, number | undefined>();
-
-/** The time of the last partition or isolation, unless there has been a `heal` since. */
-function lastPartitionMs(cluster: Cluster): number | undefined {
-  const last = cluster
-    .lastEvents({ kinds: ['acted'], limit: cluster.frame().header.events })
-    .find(({ kind, data }) => kind === 'acted' && (data.type === 'partition' || data.type === 'heal'));
-  return last?.kind === 'acted' && last.data.type === 'partition' ? last.timeMs : undefined;
-}
 
 function isPartitioned(cluster: Cluster): boolean {
   const timeMs = lastPartitionMs(cluster);

@@ -259,7 +259,7 @@ export class Attempt {
     const roundTripMs = 2 * (run.experiment.cluster.clients?.latencyMs?.[1] ?? 0);
     const { nextTimeMs } = run.frame().header;
     if (roundTripMs === 0 || nextTimeMs < 0 || nextTimeMs > sinceMs + roundTripMs) return false;
-    return run.history({ limit: 100_000 }).some(({ outcome }) => outcome === null);
+    return run.history().some(({ outcome }) => outcome === null);
   }
 
   /** No message is on its way to a server and no disk write is pending. Whatever is held or paused does not count. */

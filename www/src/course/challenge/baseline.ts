@@ -5,8 +5,6 @@ import { ContrastCluster } from '../../engine/contrast.js';
 import type { Scenario } from '../../model/index.js';
 import type { Simulation } from './simulation.js';
 
-const MOST = 1_000_000;
-
 export async function openBaseline(scenario: Scenario): Promise<Simulation> {
   const cluster = await ContrastCluster.fromScenario(scenario);
   const visible = () => JSON.stringify([cluster.view().servers, cluster.history().map(({ outcome }) => outcome)]);
@@ -19,7 +17,7 @@ export async function openBaseline(scenario: Scenario): Promise<Simulation> {
     },
     // Only an action starts a branch here, and a note has no effect.
     fork: () => cluster.act({ type: 'note', text: '' }),
-    events: (since) => cluster.events(since, MOST).map((event) => ({ ...event, kind: event.name, data: event.fact })),
+    events: (since) => cluster.events(since).map((event) => ({ ...event, kind: event.name, data: event.fact })),
   };
 }
 

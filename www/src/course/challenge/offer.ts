@@ -81,7 +81,7 @@ function makesSense(move: Move, run: Run): boolean {
     return move.type !== 'release' || message.arrivesMs < 0;
   }
   if ('client' in move) {
-    const own = run.history({ limit: 100_000 }).filter(({ client }) => client === move.client);
+    const own = run.history().filter(({ client }) => client === move.client);
     if (move.type !== 'clientRetry') return own.every(({ outcome }) => outcome !== null);
     const write = own.findLast(({ kind }) => kind !== 'get' && kind !== 'sync');
     return write !== undefined && write.outcome !== 'ok' && write.outcome !== 'fail';

@@ -57,6 +57,6 @@ export async function openSimulation(scenario: Scenario, checkers = false): Prom
       return () => run.lastEvents({ since, kinds: CHANGES }).length > 0;
     },
     fork: () => void run.fork(),
-    events: (since) => run.events({ since, limit: 1_000_000 }),
+    events: (since) => run.events({ since }),
   };
 }

@@ -1,6 +1,5 @@
 // Decides from the leader's state whether a submission is complete, or lost.
 
-import { MAX_LOG_WINDOW } from '../arguments.js';
 import type { Cluster } from '../cluster.js';
 import { ALL_EVENTS } from '../last-events.js';
 import { waitingError } from './reasons.js';
@@ -59,7 +58,7 @@ function compactedTerm(cluster: Cluster, index: number): number {
 function hasFinishedChange(cluster: Cluster, leader: number, { index, change, joining = [] }: Submission): boolean {
   const { commitIndex, configuration, progress } = cluster.inspect(leader);
   if (commitIndex < index || configuration.joint) return false;
-  const uncommitted = cluster.log(leader, commitIndex + 1, MAX_LOG_WINDOW).entries;
+  const uncommitted = cluster.log(leader, commitIndex + 1).entries;
   if (uncommitted.some(({ kind }) => kind !== 'command')) return false;
   const added = change && 'addLearner' in change ? [change.addLearner] : joining;
   return progress.every(({ server, catchUp }) => !added.includes(server) || (catchUp?.caughtUp ?? true));

@@ -6,7 +6,7 @@ export const WAITING = {
   notAGoal: ['invalidArgument', 'goal must be a function, a condition or the result of submit(), got {got}'],
   outcomeAsGoal: [
     'invalidArgument',
-    'goal is the outcome of an action, which does not identify an entry: send the request with submit(), and pass its result',
+    'the outcome of an action does not identify an entry: send the request with submit(), and pass its result',
   ],
   asyncGoal: ['invalidArgument', 'goal must not be async or return a promise, because waitFor() runs synchronously'],
   goalNotReached: [
@@ -18,6 +18,10 @@ export const WAITING = {
     'the goal was not reached within {ms} ms, and messages are held ({count}): deliver them with deliver() or deliverAll()',
   ],
   goalTakesTooManySteps: ['timedOut', 'the goal was not reached within {steps} steps: call waitFor() again to go on'],
+  submissionNeedsDeliveries: [
+    'timedOut',
+    'entry {index} cannot complete without a delivery, and waitFor() delivers no held message: call deliverAll() first',
+  ],
   submissionLost: [
     'timedOut',
     'entry {index} of term {term} can never be committed, because another leader has replaced it: submit the request again',

@@ -4,10 +4,8 @@ import type { Membership } from '../../generated/glue.js';
 import * as is from '../arguments.js';
 import type { Cluster } from '../cluster.js';
 import { RaftError } from '../error.js';
-import { ROLE, STATUS } from '../frame.js';
 import { ALL_EVENTS } from '../last-events.js';
 import type { ActOutcome } from '../outcome.js';
-import { type ServerRef, serverId } from '../references.js';
 import * as shapes from '../shapes.js';
 import { waitingError } from './reasons.js';
 
@@ -24,7 +22,7 @@ export interface Submission {
   joining?: number[];
 }
 
-const member: is.Check<number> = (value, path) => shapes.server(serverId(value as ServerRef), path);
+const member = shapes.serverRef;
 const members = is.list(member);
 
 /** The engine checks that the fields make up one change. */
@@ -37,11 +35,16 @@ const membership = is.object({
   learners: members,
 }) as is.Check<Membership>;
 
-export const submission = is.object(
+const submission = is.object(
   { index: is.count(1), term: is.count(1), change: membership, joining: members },
   'index',
   'term',
 ) as is.Check<Submission>;
+
+export function checkedSubmission(value: unknown, path: string): Submission {
+  if ('firstEvent' in Object(value)) throw waitingError('outcomeAsGoal', {}, { path });
+  return submission(value, path);
+}
 
 export function submit(cluster: Cluster, request: string | Membership): Submission {
   const checked = typeof request === 'string' ? request : membership(request, 'request');
@@ -53,10 +56,7 @@ export function submit(cluster: Cluster, request: string | Membership): Submissi
   const { voters, learners } = cluster.inspect(leader).configuration;
   const named = ('learners' in checked && checked.learners) || [];
   const joining = named.filter((id) => !voters.includes(id) && !learners.includes(id));
-  // Without a name, the change may reach a deposed leader. The name is part of the trace hash, so a sole leader gets none.
-  const leaders = cluster.frame().servers.filter(({ role, status }) => role === ROLE.leader && status === STATUS.up);
-  const outcome = cluster.changeMembership(checked, leaders.length > 1 ? { server: leader } : {});
-  const entry = appendedEntry(cluster, leader, outcome);
+  const entry = appendedEntry(cluster, leader, cluster.changeMembership(checked, { server: leader }));
   return { ...entry, change: checked, ...(joining.length > 0 && { joining }) };
 }
 

@@ -5,8 +5,9 @@ import * as is from '../arguments.js';
 import type { Cluster } from '../cluster.js';
 import type { RaftError } from '../error.js';
 import { completionOf } from './completion.js';
+import { needsDeliveries } from './deliveries.js';
 import { waitingError } from './reasons.js';
-import { type Submission, submission } from './submit.js';
+import { checkedSubmission, type Submission } from './submit.js';
 
 export interface WaitOptions {
   /** The limit in simulated milliseconds. Default: 10,000. */
@@ -39,9 +40,18 @@ function checkOf(cluster: Cluster, goal: Goal): () => unknown {
   if (typeof goal === 'function') return goal;
   const has = (key: string): boolean => key in Object(goal);
   if (has('type')) return () => cluster.runUntil(goal as Condition, { maxSteps: 0 }).held;
-  if (has('firstEvent')) throw waitingError('outcomeAsGoal', {}, { path: 'goal' });
-  if (has('index')) return completionOf(cluster, submission(goal, 'goal'));
+  if (has('firstEvent') || has('index')) return submissionCheck(cluster, checkedSubmission(goal, 'goal'));
   throw waitingError('notAGoal', { got: is.describe(goal) }, { path: 'goal' });
+}
+
+function submissionCheck(cluster: Cluster, submission: Submission): () => boolean {
+  const isComplete = completionOf(cluster, submission);
+  return () => {
+    if (isComplete()) return true;
+    if (needsDeliveries(cluster, submission))
+      throw waitingError('submissionNeedsDeliveries', { index: submission.index });
+    return false;
+  };
 }
 
 /** Executes the next step if it is due by the deadline, and says whether it did. Otherwise the time until then passes. */

@@ -5,6 +5,7 @@ import { seedsUpTo, sized } from '../../../testing/sized.js';
 import { Random } from '../../course/exercises/random.js';
 import { Cluster, type ClusterConfig, isRaftError, type Membership, RaftError, type Submission } from '../../engine.js';
 import { chineseError } from '../../i18n/zh/errors.js';
+import { pairsWith } from '../links.js';
 
 const LOST = { code: 'timedOut', reason: 'submissionLost' };
 
@@ -34,7 +35,7 @@ describe('submit', () => {
     expect(cluster.view().timeMs).toBe(0);
     cluster.waitFor({ type: 'committed', server: 4, index: 3 });
     plain.propose(1, 'x=1');
-    plain.changeMembership({ addLearner: 4 });
+    plain.changeMembership({ addLearner: 4 }, { server: 1 });
     plain.runUntil({ type: 'committed', server: 4, index: 3 });
     expect(cluster.save()).toBe(plain.save());
   });
@@ -103,25 +104,6 @@ describe('submit while a deposed leader still runs', () => {
   );
 });
 
-// The hashes are those of release 0.1.16.
-test.for([
-  ['stays', 'c9b2eb26cf519426'],
-  ['pause', '2448f578cf254b04'],
-  ['crash', 'c250331bcce6d660'],
-] as const)(
-  'with one running leader, a submitted change keeps its trace hash (first leader: %s)',
-  async ([fault, hash]) => {
-    using cluster = await led({ spares: 1 });
-    if (fault !== 'stays') {
-      cluster[fault](1);
-      cluster.waitFor(() => cluster.leader());
-    }
-    cluster.waitFor(cluster.submit('x=1'));
-    cluster.waitFor(cluster.submit({ addLearner: 4 }));
-    expect(cluster.traceHash()).toBe(hash);
-  },
-);
-
 test('a refusal to make a spare a voter says what to call first', async () => {
   using cluster = await led({ spares: 2 });
   const refusal = () => thrownBy(() => cluster.submit({ voters: [2, 4, 5] })) as RaftError;
@@ -166,9 +148,9 @@ describe('waitFor', () => {
   test('it ends when nothing is scheduled, and names deliverAll() when messages are held', async () => {
     using cluster = await led({ network: { manual: true } });
     const write = cluster.submit('x=1');
-    expect(() => cluster.waitFor(write)).toThrow(/10000 ms.*deliverAll\(\)/);
+    expect(() => cluster.waitFor(() => cluster.isComplete(write))).toThrow(/10000 ms.*deliverAll\(\)/);
     for (const server of [1, 2, 3]) cluster.crash(server);
-    expect(thrownBy(() => cluster.waitFor(write, { withinMs: 1e12 }))).toMatchObject({ code: 'timedOut' });
+    expect(thrownBy(() => cluster.waitFor(() => false, { withinMs: 1e12 }))).toMatchObject({ code: 'timedOut' });
   });
 
   test('a wrong argument is refused before any step', async () => {
@@ -232,6 +214,63 @@ describe('waitFor', () => {
     // Each path through the code was taken.
     expect(new Set(verdicts)).toEqual(new Set(['committed', 'lost', 'committed and compacted', 'lost and compacted']));
   });
+});
+
+describe.for(['manual', 'held links'] as const)('with deliveries by hand (%s)', (mode) => {
+  async function byHand(config: Partial<ClusterConfig> = {}): Promise<Cluster> {
+    const cluster = await Cluster.create({ servers: 3, seed: 1, network: { manual: mode === 'manual' }, ...config });
+    if (mode === 'held links')
+      for (const pair of pairsWith(cluster.frame(), () => true)) cluster.act({ type: 'holdLink', ...pair });
+    cluster.timeout(1);
+    while (cluster.inspect(1).commitIndex === 0) {
+      cluster.deliverAll();
+      cluster.advance(1);
+    }
+    return cluster;
+  }
+
+  test.for<[number, string | Membership]>([
+    [3, 'x=1'],
+    [3, { voters: [1, 2] }],
+    [1, { addLearner: 2 }],
+  ])('waitFor throws at once, and changes nothing: %i servers, %j', async ([servers, request]) => {
+    using cluster = await byHand({ servers, spares: 1 });
+    const submission = cluster.submit(request);
+    const before = cluster.view();
+    expect(thrownBy(() => cluster.waitFor(submission))).toMatchObject({
+      code: 'timedOut',
+      reason: 'submissionNeedsDeliveries',
+      message: expect.stringContaining('deliverAll()'),
+    });
+    expect(cluster.isComplete(submission)).toBe(false);
+    expect(cluster.view()).toEqual(before);
+    cluster.deliverAll();
+    expect(cluster.isComplete(submission)).toBe(true);
+    cluster.waitFor(submission);
+  });
+
+  test('waitFor still waits for a disk, a released message and a recorded delivery', async () => {
+    using alone = await byHand({ servers: 1, spares: 1, disk: { latencyMs: 5 } });
+    alone.waitFor(alone.submit('x=1'));
+
+    using cluster = await byHand();
+    const write = cluster.submit('x=1');
+    const { step } = cluster.view();
+    cluster.deliver({ to: 2 });
+    cluster.advance(30);
+    cluster.release({ from: 2 });
+    cluster.waitFor(write);
+    cluster.seek(step);
+    expect(cluster.isComplete(write)).toBe(false);
+    cluster.waitFor(write);
+    expect(cluster.inspect(1).commitIndex).toBe(write.index);
+  });
+});
+
+test('isComplete refuses what is no submission', async () => {
+  using cluster = await led();
+  for (const value of [undefined, { index: 2 }, cluster.propose(1, 'x=1')])
+    expect(thrownBy(() => cluster.isComplete(value as never))).toMatchObject({ code: 'invalidArgument' });
 });
 
 test('a null server keeps its code, and the message names leader()', async () => {

@@ -287,7 +287,7 @@ test('standard names do what the released names do', async () => {
   const hashes = [];
   for (const [source, method] of [
     [{ checkers: true }, 'reconnect'],
-    [{ judges: true }, 'mend'],
+    [{ judges: true }, 'reconnect'],
   ] as const) {
     using cluster = await Cluster.create({ servers: 3, seed: 1 }, source);
     cluster.cut(1, 2);

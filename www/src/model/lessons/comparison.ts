@@ -7,8 +7,6 @@ import type { LogEntryView, OperationView } from '../index.js';
 import { type ComparisonWords, WORDS } from './comparison-words.js';
 import type { Bilingual, Fact } from './lesson.js';
 
-const ALL = { limit: 1_000_000 };
-
 type Measure = (run: Cluster, fact: Fact, t: ComparisonWords) => string;
 
 const MEASURES: Record<Fact['of'], Measure> = {
@@ -72,7 +70,7 @@ const MEASURES: Record<Fact['of'], Measure> = {
   },
   roundTrips(run, { server = 1 }, t) {
     const rejections = run
-      .events(ALL)
+      .events()
       .filter(({ kind, data }) => kind === 'nextIndexMovedBack' && data.follower === server);
     const [truncation] = run.lastEvents({ server, kinds: ['entriesTruncated'] });
     const isRepaired = truncation !== undefined && rejections.every(({ id }) => id < truncation.id);
@@ -97,19 +95,18 @@ export function operationOf(run: Cluster | ContrastCluster, { client, number }: 
 
 /** Whether any server has committed an entry. Its `commitIndex` does not tell, because a restart resets that. */
 const wasCommitted = (run: Cluster, { index, term }: LogEntryView): boolean =>
-  run.events(ALL).some(({ kind, data, step, server }) => {
+  run.events().some(({ kind, data, step, server }) => {
     if (kind !== 'commitAdvanced' || !server || index <= data.from || data.to < index) return false;
     return run.at(step).log(server, index, 1).entries[0]?.term === term;
   });
 
 const running = (run: Cluster) => run.view().servers.filter(({ status }) => status !== 'crashed');
 
-const operationsOf = (run: Cluster | ContrastCluster): OperationView[] =>
-  'frame' in run ? run.history(ALL) : run.history();
+const operationsOf = (run: Cluster | ContrastCluster): OperationView[] => run.history();
 
 /** Where a server's log has a command. */
 const indexOf = (run: Cluster, server: number, command: string): number | undefined =>
-  run.log(server, 1, 1_000).entries.find(({ text }) => text === command)?.index;
+  run.log(server).entries.find(({ text }) => text === command)?.index;
 
 /** The servers that have each value. */
 function grouped<T>(values: [T, number][]): [T, number[]][] {

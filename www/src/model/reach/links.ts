@@ -11,11 +11,6 @@ export const carriesMessages = (frame: Frame, from: number, to: number): boolean
 /** Like `carriesMessages`, but a held link counts, because the user can deliver its messages. */
 export const isUncut = (frame: Frame, from: number, to: number): boolean => from === to || !frame.cut(from, to);
 
-/** Whether the user delivers every message, as after `raft.manual(true)`. */
-export const holdsEveryLink = (frame: Frame): boolean =>
-  frame.servers.length > 1 &&
-  frame.servers.every((a) => frame.servers.every((b) => a.id === b.id || frame.link(a.id, b.id)?.held));
-
 /** Whether a server gets a leader's messages, accepts their term, and can answer. */
 export function canFollow(frame: Frame, carries: LinkTest, leader: FrameServer, id: number): boolean {
   const server = frame.servers[id - 1];

@@ -56,7 +56,7 @@ export class RecordedState implements RunState {
     return this.#frame;
   }
 
-  log(server: ServerRef, first = 1, count = 1_000): LogWindow {
+  log(server: ServerRef, first = 1, count = Infinity): LogWindow {
     const { lastIncludedIndex, lastIncludedTerm, entries } = this.#server(server).log;
     const firstIndex = Math.max(first, lastIncludedIndex + 1);
     const start = firstIndex - lastIncludedIndex - 1;
@@ -114,7 +114,7 @@ export class RecordedState implements RunState {
     });
   }
 
-  events({ since = 0, limit = 1_000 } = {}): EventView[] {
+  events({ since = 0, limit = Infinity } = {}): EventView[] {
     const first = this.#eventsBefore(since);
     return this.steps.events.slice(first, Math.min(first + limit, this.#eventsBefore(Infinity)));
   }
@@ -153,7 +153,7 @@ export class RecordedState implements RunState {
     return decisions[countBefore(decisions, ({ step }) => step <= this.position.step) - 1] ?? null;
   }
 
-  history({ since = 0, limit = 1_000 } = {}): OperationView[] {
+  history({ since = 0, limit = Infinity } = {}): OperationView[] {
     return this.#state.operations.slice(since, since + limit).map((operation, i) => ({ id: since + i, ...operation }));
   }
 

@@ -1,5 +1,6 @@
 // Builds the engine's actions for links, partitions and requests. Scripts and buttons both use these functions.
 
+import { completeGroups } from '../../engine/actions/partition.js';
 import type { Action } from '../index.js';
 import type { Request } from './script.js';
 
@@ -16,13 +17,11 @@ export const reconnectActions = (server: number, all: readonly number[]): LinkAc
   all.filter((other) => other !== server).map((other) => linkAction('healLink', server, other));
 
 /**
- * A server belongs to the first group that names it, and the rest form one more. A single group is no partition.
+ * The servers in no group form one more. A single group is no partition.
  * The engine adds a partition to the links that are already cut, so replacing an earlier one needs `healsFirst`.
  */
 export function partitionActions(named: readonly number[][], all: number[], healsFirst: boolean): Action[] {
-  const groups = [...named, all]
-    .map((ids, i) => ids.filter((id) => !named.slice(0, i).flat().includes(id)))
-    .filter(({ length }) => length > 0);
+  const groups = completeGroups(named, all);
   const heal: Action[] = healsFirst ? [{ type: 'heal' }] : [];
   return groups.length > 1 ? [...heal, { type: 'partition', groups }] : heal;
 }

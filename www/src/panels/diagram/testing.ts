@@ -25,7 +25,7 @@ export async function busyRun(): Promise<Cluster> {
     () => cluster.client('b c').get('x'),
     () => cluster.cut(a, b),
     () => cluster.cut(leader, a, { oneWay: true }),
-    () => cluster.mend(a, b),
+    () => cluster.reconnect(a, b),
     () => cluster.pause(b),
     () => cluster.partition([[leader, a], [1, 2, 3, 4, 5].filter((id) => id !== leader && id !== a)]),
     () => cluster.client('a').append('x', '2'),
@@ -44,7 +44,7 @@ export async function busyRun(): Promise<Cluster> {
 
 export function historyOf(cluster: Cluster): History {
   const history = new History(cluster.frame().header.servers);
-  for (const event of cluster.events({ limit: 1_000_000 })) history.add(event);
+  for (const event of cluster.events()) history.add(event);
   return history;
 }
 

@@ -49,9 +49,9 @@ test.each<[Action, string]>([
 test('a cut link is explained by the cut, despite later actions; a reconnected one by the last action', () => {
   cluster.cut(1, 2, { oneWay: true });
   cluster.act({ type: 'setLoss', a: 1, b: 2, permille: 300 });
-  cluster.mend(2, 1, { oneWay: true });
+  cluster.reconnect(2, 1, { oneWay: true });
   expect(why(1, 2)).toEqual(['cut the link from S1 to S2']);
-  cluster.mend(1, 2);
+  cluster.reconnect(1, 2);
   expect(why(1, 2)).toEqual(['reconnect the link between S1 and S2']);
 });
 

@@ -1,6 +1,7 @@
 // Finds out why a cluster makes no progress, from its frame and the state of its servers.
 
 import { ROLE, STATUS } from '../../engine/frame.js';
+import { holdsEveryLink } from '../../engine/links.js';
 import type { Run } from '../../engine/run.js';
 import { recentOperations } from '../../model/clients/requests.js';
 import { hasBit, isVoter } from '../../model/cluster/configurations.js';
@@ -19,7 +20,6 @@ import {
 } from '../../model/index.js';
 import { unknownCommit } from '../../model/logs/unknown-commit.js';
 import { isUp } from '../../model/reach/connectivity.js';
-import { holdsEveryLink } from '../../model/reach/links.js';
 import { Reach } from '../../model/reach/reach.js';
 import { TOTAL_LOSS } from '../../model/reach/total-loss.js';
 import { type LinkQualities, qualityOf } from '../../model/stage-facts.js';

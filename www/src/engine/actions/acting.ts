@@ -1,18 +1,22 @@
-import type { Action, Membership, RuleName } from '../generated/glue.js';
-import * as is from './arguments.js';
-import { Client } from './client.js';
-import { withHint } from './failure.js';
-import type { ActOutcome } from './outcome.js';
-import { type MessageRef, messageSelector, type ServerRef, serverId } from './references.js';
-import * as shapes from './shapes.js';
+// biome-ignore-all lint/complexity/noArguments: a rest parameter would let TypeScript accept the extra arguments.
 
-/** A method for each common action. */
+import type { Action, RuleName } from '../../generated/glue.js';
+import * as is from '../arguments.js';
+import { Client } from '../client.js';
+import { refuseExtra, refuseSecondServer, refuseTwoEnds } from '../extra-arguments.js';
+import { withHint } from '../failure.js';
+import type { ActOutcome } from '../outcome.js';
+import { type MessageRef, messageSelector, type ServerRef, serverId } from '../references.js';
+import * as shapes from '../shapes.js';
+
+/** A method for each common action that does not depend on the cluster's state. */
 export abstract class Acting {
   /** Applies any action of the scenario format. At a past step, this starts a new branch and keeps the old one. */
   abstract act(action: Action): ActOutcome;
 
   /** Delivers a message now, even if it is held. Throws `serverCrashed` if its receiver is crashed. */
   deliver(message: MessageRef): ActOutcome {
+    refuseTwoEnds('deliver', arguments);
     try {
       return this.act({ type: 'deliver', message: messageSelector(message) });
     } catch (error) {
@@ -22,26 +26,31 @@ export abstract class Acting {
 
   /** Drops a message. */
   drop(message: MessageRef): ActOutcome {
+    refuseTwoEnds('drop', arguments);
     return this.act({ type: 'drop', message: messageSelector(message) });
   }
 
   /** Puts a copy of a message in flight. */
   duplicate(message: MessageRef): ActOutcome {
+    refuseTwoEnds('duplicate', arguments);
     return this.act({ type: 'duplicate', message: messageSelector(message) });
   }
 
   /** Delays a message by `ms`. A held message arrives `ms` from now. */
   delay(message: MessageRef, ms: number): ActOutcome {
+    refuseTwoEnds('delay', arguments, 2);
     return this.act({ type: 'delay', message: messageSelector(message), ms });
   }
 
   /** Keeps a message in flight until it is released or delivered. */
   hold(message: MessageRef): ActOutcome {
+    refuseTwoEnds('hold', arguments);
     return this.act({ type: 'hold', message: messageSelector(message) });
   }
 
   /** Releases a held message, which arrives now. */
   release(message: MessageRef): ActOutcome {
+    refuseTwoEnds('release', arguments);
     return this.act({ type: 'release', message: messageSelector(message) });
   }
 
@@ -56,16 +65,19 @@ export abstract class Acting {
 
   /** Restarts a crashed server from its disk. */
   restart(server: ServerRef): ActOutcome {
+    refuseSecondServer('restart', arguments);
     return this.act({ type: 'restart', server: serverId(server) });
   }
 
   /** Suspends a server, which keeps its memory. */
   pause(server: ServerRef): ActOutcome {
+    refuseSecondServer('pause', arguments);
     return this.act({ type: 'pause', server: serverId(server) });
   }
 
   /** Resumes a paused server. */
   resume(server: ServerRef): ActOutcome {
+    refuseSecondServer('resume', arguments);
     return this.act({ type: 'resume', server: serverId(server) });
   }
 
@@ -89,26 +101,15 @@ export abstract class Acting {
     });
   }
 
-  /** Another name for {@link reconnect}. */
-  mend(a: ServerRef, b: ServerRef, options: { oneWay?: boolean } = {}): ActOutcome {
-    return this.reconnect(a, b, options);
-  }
-
-  /**
-   * Cuts every link between different groups; a server in no group is isolated. Earlier cuts remain, so call `heal()` first
-   * to replace a partition.
-   */
-  partition(groups: number[][]): ActOutcome {
-    return this.act({ type: 'partition', groups });
-  }
-
   /** Reconnects all links. */
   heal(): ActOutcome {
+    refuseExtra('heal', arguments, 0, (a, b = '…') => `reconnect(${a}, ${b})`);
     return this.act({ type: 'heal' });
   }
 
   /** Fires a leader's heartbeat timer now. */
   heartbeat(server: ServerRef): ActOutcome {
+    refuseSecondServer('heartbeat', arguments);
     return this.act({ type: 'heartbeat', server: serverId(server) });
   }
 
@@ -121,32 +122,18 @@ export abstract class Acting {
   }
 
   /**
-   * Appends a command to a leader's log. Throws `refused`, with `reason` and `leaderHint` in `details`, if the server
-   * declines.
+   * Appends a command to a leader's log. `key=value` sets a key, and spaces around either are dropped; `client.put` takes an exact
+   * key and value. Throws `refused`, with `reason` and `leaderHint` in `details`, if the server declines.
    */
   propose(server: ServerRef, command: string): ActOutcome {
-    return this.act({ type: 'propose', server: serverId(server), command });
+    refuseExtra('propose', arguments, 2, (id) => `propose(${id}, 'key=value')`);
+    return this.act({ type: 'propose', server: serverId(server), command: trimmed(command) });
   }
 
   /** Makes a server take a snapshot and compact its log. */
   snapshot(server: ServerRef): ActOutcome {
+    refuseSecondServer('snapshot', arguments);
     return this.act({ type: 'snapshot', server: serverId(server) });
-  }
-
-  /**
-   * Changes one server with `{ addLearner: 6 }`, `{ addVoter: 6 }`, `{ demote: 2 }` or `{ remove: 2 }`, or several by
-   * joint consensus with `{ voters: [1, 2, 6], learners: [3] }`. The request goes to the leader, or to `server`. If it
-   * is declined, `outcome.refused` says why. `submit` throws instead, and `waitFor` then waits until the change is complete.
-   *
-   * With `voters`, an omitted `learners` means none, so the change removes every learner that it does not promote.
-   */
-  changeMembership(change: Membership, options: { server?: number } = {}): ActOutcome {
-    try {
-      return this.act({ ...is.plain(change, 'change'), ...shapes.at(options), type: 'changeMembership' } as Action);
-    } catch (error) {
-      const hint = 'Only a spare can join: create the cluster with `spares`, as in { servers: 3, spares: 1 }';
-      throw withHint(error, 'noSuchServer', hint);
-    }
   }
 
   /** Transfers leadership to `target`. If the leader declines, `outcome.refused` says why. */
@@ -163,4 +150,14 @@ export abstract class Acting {
   client(name: string): Client {
     return new Client(this, is.text(name, 'name'));
   }
+}
+
+/** The separators in the encoding of a client's commands, where every byte counts. */
+const SEPARATORS = ['\x1e', '\x1f'];
+
+/** `y = 1` as `y=1`. Anything that is no assignment stays as it is, and the engine checks its type. */
+function trimmed(command: string): string {
+  const equals = typeof command === 'string' ? command.indexOf('=') : -1;
+  if (equals < 0 || SEPARATORS.some((separator) => command.includes(separator))) return command;
+  return `${command.slice(0, equals).trim()}=${command.slice(equals + 1).trim()}`;
 }
