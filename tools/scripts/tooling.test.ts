@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
+import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
@@ -124,6 +124,19 @@ test('`bake` and `copy` tell a quick build from an optimised one', () => {
   // An optimised engine has about 1 MB, and a quick one also contains the workshop.
   const isQuick = readFileSync(join(generated, 'raft_wasm_bg.wasm')).length > 2_000_000;
   expect(quickBuildNotice(generated)).toEqual(isQuick ? [expect.stringContaining('run `npm run build`')] : []);
+});
+
+test('no wasm module names the home folder of its builder, or the checkout', () => {
+  const modules = listFolder(generated).filter((file) => file.endsWith('.wasm'));
+  expect(modules).toContain('raft_wasm_bg.wasm');
+  const folders = [join(homedir(), '.cargo'), join(homedir(), '.rustup'), at('raft-core')];
+  for (const module of modules) {
+    const bytes = readFileSync(join(generated, module));
+    expect(
+      folders.filter((folder) => bytes.includes(folder)),
+      module,
+    ).toEqual([]);
+  }
 });
 
 test('--dwarf serves its engine from its own folder, once it is built', async () => {

@@ -98,9 +98,12 @@ const DEBUG_OVERRIDES = [
 
 const outputsOf = ({ stem, glue }) => [`${stem}_bg.wasm`, `${stem}.d.ts`, `${glue}.js`, `${glue}.d.ts`];
 
-/** Paths of this machine that panic messages would otherwise carry, and what stands there instead. */
-function remapping(toolchain) {
-  const pairs = [[root, '/raft-playground']];
+/**
+ * Paths of this machine that panic messages would otherwise carry, and what stands there instead. Only DWARF names the checkout,
+ * so a quick build leaves that path alone for the debugger.
+ */
+function remapping(toolchain, quick) {
+  const pairs = quick ? [] : [[root, '/raft-playground']];
   const registry = join(process.env.CARGO_HOME ?? join(homedir(), '.cargo'), 'registry/src');
   if (existsSync(registry)) {
     for (const name of readdirSync(registry)) pairs.push([join(registry, name), '/crates']);
@@ -123,7 +126,7 @@ export function wasmCargo(toolchain, { quick = false, debug = false } = {}) {
   const stack = quick || debug ? [] : ['-C', 'link-arg=-zstack-size=262144'];
   // xtask finds functions by their names. v0 is the only form that every supported Rust can write.
   const symbols = ['-C', 'symbol-mangling-version=v0'];
-  const flags = [...user, ...toolchain.rustflags, ...symbols, ...stack, ...(quick ? [] : remapping(toolchain))];
+  const flags = [...user, ...toolchain.rustflags, ...symbols, ...stack, ...remapping(toolchain, quick)];
   return {
     args: ['--target', TRIPLE, '--target-dir', toolchain.targetDir, ...toolchain.args],
     env: { ...toolchain.env, CARGO_ENCODED_RUSTFLAGS: flags.join('\x1f') },
@@ -259,8 +262,8 @@ export const buildDebugModule = (toolchain, quick) =>
 export const DWARF_FOLDER = join(target, 'glue', 'dwarf');
 
 /**
- * The debug engine with the types and variables of `raft-core`. It is a quick build, whose source paths are not remapped: a
- * debugger finds the files in this checkout.
+ * The debug engine with the types and variables of `raft-core`. It is a quick build, which does not remap the paths of this
+ * checkout, so a debugger finds the files.
  *
  * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
  */
