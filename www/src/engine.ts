@@ -27,14 +27,13 @@ export {
   TIMER,
 } from './engine/frame.js';
 export type { EngineSource } from './engine/loading/instance.js';
-export { completeEngine, isEngineComplete, type WasmSource } from './engine/loading/module.js';
+export { completeEngine, type WasmSource } from './engine/loading/module.js';
 export type { ActOutcome } from './engine/outcome.js';
 export type { BranchRef, EventRef, MessageRef, ServerRef } from './engine/references.js';
 export type {
   EventKind,
+  EventPayload,
   EventView,
-  Happening as EventPayload,
-  Happening,
   Marker,
   MessageView,
   ServerView,

@@ -42,7 +42,6 @@ export type { WasmSource } from './engine/loading/module.js';
 export type { LogsAnalysis, LogsWarning, LogsWarningReason } from './engine/worker/mixed-terms.js';
 export type {
   CheckProgress,
-  CheckProgress as JudgeProgress,
   Exploration,
   PlayProgress,
   SweepProgress,
@@ -132,8 +131,6 @@ export interface SweepConfig {
   without?: RuleName[];
   /** Fixed fault rates, instead of those that each seed draws. */
   faultRates?: FaultRates;
-  /** Another name for `faultRates`. */
-  dials?: FaultRates;
   /** Coverage-guided fault injection: a seed reaches more situations, and takes several times as long. */
   guided?: boolean;
   /** A trial goes on after a violation until harm follows. It reports its worst problem, with a `diagnosis`. */
@@ -149,13 +146,6 @@ export type RatedFaultKind = Exclude<FaultKind, 'reorder'>;
  */
 export type FaultRates = Partial<Record<RatedFaultKind, number>>;
 
-/** Another name for {@link CheckOptions}. */
-export type JudgeOptions = CheckOptions;
-/** Another name for {@link FaultRates}. */
-export type Dials = FaultRates;
-/** Another name for {@link RatedFaultKind}. */
-export type DialKind = RatedFaultKind;
-
 /** A failed trial: a `SweepResult`, plus the rules that were off. */
 export interface FailedTrial {
   style: Style;
@@ -163,7 +153,7 @@ export interface FailedTrial {
   without?: RuleName[];
   /** The sweep's fixed fault rates, if it had any. */
   faultRates?: FaultRates;
-  /** Another name for `faultRates`, which a `SweepResult` uses. */
+  /** The same rates, under the key that a `SweepResult` stores them with. */
   dials?: FaultRates;
   guided?: boolean;
   /** If present, the trial is repeated with `diagnose`, and the result has a diagnosis too. */
@@ -232,12 +222,7 @@ export class Workshop {
     options: Level | (CheckOptions & Hooks<CheckProgress>) = {},
   ): Promise<HistoryReport> {
     const [rest, hooks] = split(options);
-    return this.#run('judge', { recording: saved(recording), ...shapes.checkOptions(rest) }, hooks);
-  }
-
-  /** Another name for {@link checkRun}. */
-  judge(recording: Recorded, options: Level | (CheckOptions & Hooks<CheckProgress>) = {}): Promise<HistoryReport> {
-    return this.checkRun(recording, options);
+    return this.#run('checkRun', { recording: saved(recording), ...shapes.checkOptions(rest) }, hooks);
   }
 
   /**
@@ -281,32 +266,20 @@ export class Workshop {
       seeds,
       style = ['swarm'],
       without = [],
-      dials = '{}',
-      faultRates = dials,
+      faultRates = '{}',
       guided = false,
       diagnose = false,
     } = shapes.sweep(config, 'config');
-    return this.#run(
-      'sweep',
-      { seeds: seeds ?? [0, 0], styles: style, without, dials: faultRates, guided, diagnose },
-      hooks,
-    );
+    return this.#run('sweep', { seeds: seeds ?? [0, 0], styles: style, without, faultRates, guided, diagnose }, hooks);
   }
 
   /** Removes from a failed trial every action that the failure does not need. */
   async shrink(trial: FailedTrial, options: { maxRuns?: number } & Hooks<ShrinkProgress> = {}): Promise<ShrunkFailure> {
     const [rest, hooks] = split(options);
-    const {
-      style = 'swarm',
-      seed = 0,
-      without = [],
-      dials = '{}',
-      faultRates = dials,
-      guided = false,
-    } = shapes.failedTrial(trial);
+    const { style = 'swarm', seed = 0, without = [], faultRates = '{}', guided = false } = shapes.failedTrial(trial);
     const { maxRuns = DEFAULT_RUNS } = shapes.shrinking(rest, 'options');
     const diagnose = trial.diagnosis !== undefined;
-    return this.#run('shrink', { style, seed, without, dials: faultRates, guided, diagnose, maxRuns }, hooks);
+    return this.#run('shrink', { style, seed, without, faultRates, guided, diagnose, maxRuns }, hooks);
   }
 
   /**

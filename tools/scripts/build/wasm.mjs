@@ -41,7 +41,7 @@ const INPUTS = [
  * runs of wasm-opt say whether it is to be small or fast. A quick build uses `quickFeatures`, if given, instead of `features`, and
  * copies the module `quickCopyOf` instead of compiling.
  *
- * In the workshop there is an engine, too: one with the judges of histories, for the few clusters that need them.
+ * In the workshop there is an engine, too: one with the consistency checkers, for the few clusters that need them.
  */
 export const MODULES = [
   {

@@ -30,7 +30,7 @@ export const behaviourCases = () => [
 
 /** Lines of the text form, for two different servers. @typedef {(a: string, b: string) => string} Lines */
 
-/** In the words of 0.1.1. @type {Lines[]} */
+/** Stored results depend on the order and the length of both lists. @type {Lines[]} */
 const FIRST_LINES = [
   () => `write x = ${below(100)}`,
   (a) => `elect ${a}`,
@@ -50,7 +50,7 @@ const FIRST_LINES = [
   () => `rule ${pick(['pre-vote on', 'check-quorum on', 'election-restriction off'])}`,
 ];
 
-/** In the words of 0.1.2. @type {Lines[]} */
+/** Further commands, which only some of the texts have. @type {Lines[]} */
 const LATER_LINES = [
   () => `append E${below(100)}`,
   () => `write x = 5 nowait\nwait for ${pick(['replication', 'commit'])}`,

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 import { Cluster } from '../engine.js';
-import type { Happening } from '../model/index.js';
+import type { EventPayload } from '../model/index.js';
 import { en } from './en/index.js';
 import { withPanelWords } from './index.js';
 import { withNames } from './named.js';
@@ -12,7 +12,7 @@ const NAMES = ['Alice', 'Bob', '北京', 'Dave', 'Eve', 'Fay', 'Gil', 'Hal', 'Iv
 const SCENARIOS = new URL('../../../scenarios/', import.meta.url);
 
 const write = (key: string, value: string) =>
-  ({ kind: 'acted', server: 2, data: { type: 'clientWrite', client: 'a', key, value, server: 2 } }) as Happening;
+  ({ kind: 'acted', server: 2, data: { type: 'clientWrite', client: 'a', key, value, server: 2 } }) as EventPayload;
 
 test('no event of a scenario mentions an id, in either language', async () => {
   const languages = [en, zh].map((t) => withNames(t, () => ({ names: NAMES })));

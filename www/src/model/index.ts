@@ -1,5 +1,5 @@
 import { STATUS } from '../engine/frame.js';
-import type { Happening, Marker, Scenario } from '../engine.js';
+import type { EventPayload, Marker, Scenario } from '../engine.js';
 
 export { leaderOf } from '../engine/frame.js';
 /** The types that views receive. No view calls the engine itself. */
@@ -7,6 +7,7 @@ export type {
   Action,
   BranchView,
   Condition,
+  EventPayload,
   EventView,
   ExpectationView,
   ExportFormat,
@@ -14,7 +15,6 @@ export type {
   Frame,
   FrameMessage,
   FrameServer,
-  Happening,
   LogEntryView,
   LogWindow,
   Marker,
@@ -61,8 +61,8 @@ export type {
 export type Words = Scenario['title'];
 
 /** The event of a marker, in the form from which its text is formatted. */
-export function happeningOf({ event: kind, data, server }: Marker): Happening {
-  return { kind, data, server } as Happening;
+export function payloadOf({ event: kind, data, server }: Marker): EventPayload {
+  return { kind, data, server } as EventPayload;
 }
 
 export type { Failure } from '../engine/error.js';

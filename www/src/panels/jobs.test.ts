@@ -205,13 +205,13 @@ test('a job refuses damaged stored state, and nothing changes', () => {
 });
 
 test('requests to the workshop have the values of the forms', () => {
-  const form = { style: 'all', first: '10', count: '5', dials: { crash: 0 }, guided: true } as const;
-  const { style, dials, guided } = form;
+  const form = { style: 'all', first: '10', count: '5', faultRates: { crash: 0 }, guided: true } as const;
+  const { style, faultRates, guided } = form;
   expect(sweepOf(form, ['majority'])).toEqual({
     seeds: [10, 15],
     style,
     without: ['majority'],
-    dials,
+    faultRates,
     guided,
     diagnose: true,
   });
@@ -228,12 +228,12 @@ test('requests to the workshop have the values of the forms', () => {
 
 test('a failure is shrunk with the fault rates of its sweep, even if the form changes afterwards', async () => {
   const it = chaos();
-  it.do({ do: 'form', form: { count: '8', dials: { crash: 0, partition: 300 } } });
+  it.do({ do: 'form', form: { count: '8', faultRates: { crash: 0, partition: 300 } } });
   it.do({ do: 'start' });
   await it.idle();
-  it.do({ do: 'form', form: { dials: {} } });
+  it.do({ do: 'form', form: { faultRates: {} } });
   const { sweep } = it.state();
-  expect(sweep?.dials).toEqual({ crash: 0, partition: 300 });
+  expect(sweep?.faultRates).toEqual({ crash: 0, partition: 300 });
   expect(sweep?.faults.crash).toBeUndefined();
   const [first] = sweep?.failures ?? [];
   if (!first) throw new Error('without majorities something must break');
@@ -245,12 +245,21 @@ test('a failure is shrunk with the fault rates of its sweep, even if the form ch
   expect(JSON.stringify(small?.scenario)).not.toContain('"crash"');
 });
 
+test('a session stores the fault rates under the key `dials`', () => {
+  const form = { style: 'calm', first: '0', count: '8', dials: { crash: 60 }, guided: false };
+  const always = { form, without: null, sweep: null, chosen: null, shrunk: [] };
+  const job = new ChaosJob();
+  job.resume({ always });
+  expect(job.state(RULES, []).form.faultRates).toEqual({ crash: 60 });
+  expect(job.notes()).toEqual({ always });
+});
+
 test('fault rates out of range are refused at their field', async () => {
   const it = chaos();
-  it.do({ do: 'form', form: { dials: { crash: 6_001 } } });
+  it.do({ do: 'form', form: { faultRates: { crash: 6_001 } } });
   it.do({ do: 'start' });
   await it.idle();
-  expect(it.state().refusal).toMatchObject({ field: 'dials' });
+  expect(it.state().refusal).toMatchObject({ field: 'faultRates' });
   expect(it.state().sweep).toBeNull();
 });
 

@@ -1,5 +1,5 @@
 import type { Run } from '../engine/run.js';
-import type { Happening } from '../engine/views.js';
+import type { EventPayload } from '../engine/views.js';
 import type { PanelStrings } from '../i18n/index.js';
 import { commitVoters, hasMajorityRule } from '../model/cluster/majority.js';
 
@@ -9,7 +9,7 @@ import { commitVoters, hasMajorityRule } from '../model/cluster/majority.js';
  */
 export function jointCommitNote(
   run: Run,
-  event: Happening & { id?: number; step?: number },
+  event: EventPayload & { id?: number; step?: number },
   t: PanelStrings,
 ): string | undefined {
   const { kind, data, server, id, step } = event;

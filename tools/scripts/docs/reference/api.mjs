@@ -119,8 +119,6 @@ function isPublic(member) {
 /** Read from the syntax tree: asking the compiler for each of a thousand fields takes seconds. @param {TsSymbol} field */
 function commentOf(field) {
   const doc = field.declarations[0]?.resolve().jsDoc?.at(-1);
-  const deprecated = doc?.tags?.find(({ tagName }) => tagName.text === 'deprecated');
-  if (deprecated) return `@deprecated ${getTextOfJSDocComment(deprecated.comment) ?? ''}`;
   return getTextOfJSDocComment(doc?.comment) ?? '';
 }
 

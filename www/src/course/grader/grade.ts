@@ -61,7 +61,7 @@ export function grade(source: Source, options: GradeOptions): Report {
   const incomplete: Report['incomplete'] = [];
 
   /** Collects the new notes of a run, and returns its failure. */
-  const judge = (program: Program, { world, error }: Result): Failure | null => {
+  const verdictOf = (program: Program, { world, error }: Result): Failure | null => {
     const { trial } = world;
     const locate = (failing: Trial, code: string): Failure => {
       // In a module, each attempt to shrink an endless loop would take a good part of a second.
@@ -84,7 +84,7 @@ export function grade(source: Source, options: GradeOptions): Report {
   const runRandom = (program: Program): Failure | null => {
     const first = new Set(firstSeeds);
     const runSeed = (one: number): Failure | null => {
-      const failure = judge(program, runTrial(program, randomTrial(stage, one), ATTACK));
+      const failure = verdictOf(program, runTrial(program, randomTrial(stage, one), ATTACK));
       if (failure) return failure;
       passedTrials++;
       tell();
@@ -99,7 +99,7 @@ export function grade(source: Source, options: GradeOptions): Report {
 
   const runCalm = (program: Program, servers: number): Failure | null => {
     const trial = { ...calmTrial(stage, servers), test: CALM.id, endMs: 0 };
-    return judge(program, runTrial(program, trial, planOf(trial))) ?? confirm(program, trial, false);
+    return verdictOf(program, runTrial(program, trial, planOf(trial))) ?? confirm(program, trial, false);
   };
 
   const runTest = (program: Program, id: string): Failure | null => {
@@ -108,7 +108,7 @@ export function grade(source: Source, options: GradeOptions): Report {
     if (!script) return runCalm(program, 3) ?? runCalm(program, 5);
     let obstacle: Result['obstacle'];
     for (const result of runAdapting(program, scriptTrial(script, stage))) {
-      const failure = judge(program, result);
+      const failure = verdictOf(program, result);
       if (failure) return failure;
       obstacle = result.obstacle;
     }

@@ -212,7 +212,7 @@ testSample([
   const cluster = await openCluster({ scenario, variant });
   const workshop = new Workshop({ worker: false });
   cluster.runScript();
-  const { levels } = await workshop.judge(cluster.save());
+  const { levels } = await workshop.checkRun(cluster.save());
   expect(levels.filter(({ verdict }) => verdict === 'violated').map(({ level }) => level)).toEqual(violated);
   workshop.dispose();
   cluster.dispose();

@@ -1,6 +1,6 @@
 import type { FrameLayout, Glue, Scenario, Simulation, Vocabularies } from '../../generated/glue.js';
 import { createGlue } from '../../generated/glue.js';
-import { refuse } from '../arguments.js';
+import * as is from '../arguments.js';
 import { RaftError, type RecordedCall } from '../error.js';
 import { Frame } from '../frame.js';
 import { validateWith } from '../shapes.js';
@@ -21,13 +21,13 @@ export interface EngineSource extends WasmSource {
    * that need it select it automatically.
    */
   checkers?: boolean;
-  /** Another name for `checkers`. */
-  judges?: boolean;
   /** The wasm of that engine, if it is not beside the script. */
   workshop?: WasmSource['wasm'];
-  /** @deprecated Has no effect: the engine is one module. */
-  eager?: boolean;
 }
+
+/** The loader reports a module that is wrong. */
+const anyModule: is.Check<unknown> = (value) => value;
+const engineSource = is.object({ wasm: anyModule, checkers: is.boolean, workshop: anyModule });
 
 /** Creates a simulation from the classes of either wasm module. */
 type Make = (glue: Glue) => Simulation | Promise<Simulation>;
@@ -71,8 +71,7 @@ export class Instance extends Cursor<Simulation> {
 
   /** Creates a simulation in a new instance, of the module with the consistency checkers if it needs them. */
   static async make(source: EngineSource, made: RecordedCall, make: Make): Promise<Instance> {
-    if (typeof source !== 'object' || source === null) refuse('source', { type: 'object' }, source);
-    if (!(source.checkers ?? source.judges)) {
+    if (!engineSource(source, 'source').checkers) {
       const { glue, module } = await instantiateOrRefetch(createGlue, await engineModule(source));
       validateWith(() => instantiate(createGlue, module));
       try {

@@ -8,21 +8,12 @@ const workshopFile = async () =>
   (await fromBundler('workshop')) ?? new URL('../../generated/raft_workshop_bg.wasm', import.meta.url);
 
 /** The engine of a cluster. */
-export async function engineModule(source: WasmSource): Promise<WebAssembly.Module> {
-  const module = await wasmModule(source, engineFile);
-  isEngineLoaded ||= source.wasm === undefined;
-  return module;
-}
+export const engineModule = (source: WasmSource) => wasmModule(source, engineFile);
 
 /** The workshop module. It also contains an engine with the consistency checkers. */
 export const workshopModule = (source: WasmSource) => wasmModule(source, workshopFile);
-
-let isEngineLoaded = false;
 
 /** Downloads and compiles the engine ahead of the first cluster. */
 export async function completeEngine(): Promise<void> {
   await engineModule({});
 }
-
-/** Whether creating a cluster needs no download. Outside a page it never does. */
-export const isEngineComplete = (): boolean => isEngineLoaded || typeof document === 'undefined';

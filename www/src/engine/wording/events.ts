@@ -3,7 +3,7 @@
 import type { Action, RpcView } from '../../generated/glue.js';
 import type { Fact, MessageData, ReadBlock, Refusal, TransferBlock, ViolatedData } from '../catalog/types.js';
 import type { VoterSet } from '../majority.js';
-import type { CommitBlock, Happening } from '../views.js';
+import type { CommitBlock, EventPayload } from '../views.js';
 
 type Catalog = typeof import('./template.js');
 
@@ -26,7 +26,7 @@ export function givenSentence(data: unknown, language: 'en' | 'zh'): string | un
   return typeof text === 'string' ? text : undefined;
 }
 
-export function englishEvent({ kind, data, server }: Happening): string {
+export function englishEvent({ kind, data, server }: EventPayload): string {
   const given = givenSentence(data, 'en');
   if (given) return given;
   const who = server === null ? 'the simulation' : `S${server}`;

@@ -23,7 +23,7 @@ import type { Failure } from '../error.js';
 export interface Tasks {
   check: { args: HistoryInput & Depth; progress: CheckProgress; result: HistoryReport };
   readHistory: { args: HistoryInput; progress: never; result: ParsedHistory };
-  judge: { args: { recording: string | Blob } & Depth; progress: CheckProgress; result: HistoryReport };
+  checkRun: { args: { recording: string | Blob } & Depth; progress: CheckProgress; result: HistoryReport };
   export: { args: { recording: string | Blob; format: string }; progress: never; result: Blob };
   replay: { args: { trace: string | Blob }; progress: never; result: ReplayReport };
   play: { args: { scenario: string; maxSteps: number }; progress: PlayProgress; result: PlayedScenario };
@@ -34,7 +34,7 @@ export interface Tasks {
       seeds: [first: number, end: number];
       styles: Style[];
       without: RuleName[];
-      dials: string;
+      faultRates: string;
       guided: boolean;
       diagnose: boolean;
     };
@@ -51,7 +51,7 @@ export interface Tasks {
       style: Style;
       seed: number;
       without: RuleName[];
-      dials: string;
+      faultRates: string;
       guided: boolean;
       diagnose: boolean;
       maxRuns: number;

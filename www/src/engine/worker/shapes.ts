@@ -82,19 +82,15 @@ const styles: is.Check<Style[]> = (value, path) => {
 };
 
 export const sweep = is.object(
-  { seeds, style: styles, without, faultRates: document, dials: document, guided: is.boolean, diagnose: is.boolean },
+  { seeds, style: styles, without, faultRates: document, guided: is.boolean, diagnose: is.boolean },
   'seeds',
 );
-const failure = is.object(
-  { style, seed, without, faultRates: document, dials: document, guided: is.boolean },
-  'style',
-  'seed',
-);
+const failure = is.object({ style, seed, without, faultRates: document, guided: is.boolean }, 'style', 'seed');
 
-/** The fields that identify a trial. The other fields of its result are ignored. */
+/** The fields that identify a trial. A sweep's result stores its rates as `dials`; its other fields are ignored. */
 export function failedTrial(value: unknown) {
-  const { style, seed, without, faultRates, dials, guided } = Object(value);
-  return failure({ style, seed, without, faultRates, dials, guided }, 'trial');
+  const { style, seed, without, dials, faultRates = dials, guided } = Object(value);
+  return failure({ style, seed, without, faultRates, guided }, 'trial');
 }
 
 export const shrinking = is.object({ maxRuns: is.integer(0, 1_000_000) });

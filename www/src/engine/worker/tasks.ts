@@ -33,7 +33,7 @@ export function begin<T extends TaskName>(
 
 const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Clock) => Work<T> } = {
   *check(glue, { history, level, budget, initial, model, nilMatchesAny }) {
-    return yield* judged(
+    return yield* checkLevels(
       glue.Judging.ofHistory(yield* utf8Of(history, 'history'), level, budget, initial, model, nilMatchesAny),
     );
   },
@@ -42,8 +42,8 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
     return glue.readHistory(yield* utf8Of(history, 'history'), initial, model, nilMatchesAny);
   },
 
-  *judge(glue, { recording, level, budget }) {
-    return yield* judged(glue.Judging.ofRecording(yield* textOf(recording, 'recording'), level, budget));
+  *checkRun(glue, { recording, level, budget }) {
+    return yield* checkLevels(glue.Judging.ofRecording(yield* textOf(recording, 'recording'), level, budget));
   },
 
   *export(glue, { recording, format }) {
@@ -72,8 +72,8 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
     return glue.analyzeLogs(text, budget);
   },
 
-  *sweep(glue, { seeds: [first, end], styles, without, dials, guided, diagnose }, hasTime) {
-    const sweeping = glue.Sweeping.create(first, end, styles, without, dials, guided);
+  *sweep(glue, { seeds: [first, end], styles, without, faultRates, guided, diagnose }, hasTime) {
+    const sweeping = glue.Sweeping.create(first, end, styles, without, faultRates, guided);
     const total = sweeping.total();
     const summary: SweepSummary = { done: 0, failed: 0, faults: 0, events: 0, simMs: 0, failures: [] };
     let results: SweepResult[] = [];
@@ -105,8 +105,8 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
     return { ...progress, counterexample: exploring.counterexample() };
   },
 
-  *shrink(glue, { style, seed, without, dials, guided, diagnose, maxRuns }, hasTime) {
-    const shrinking = glue.Shrinking.create(style, seed, without, dials, guided, diagnose);
+  *shrink(glue, { style, seed, without, faultRates, guided, diagnose, maxRuns }, hasTime) {
+    const shrinking = glue.Shrinking.create(style, seed, without, faultRates, guided, diagnose);
     let progress = shrinking.advance(0);
     yield progress;
     while (!progress.isOver && progress.runs < maxRuns) {
@@ -143,7 +143,7 @@ function* loaded<T>(reading: Promise<T>, name: string): Generator<undefined, T> 
 }
 
 /** A level is one slice: the search for an order cannot be paused. */
-function* judged(judging: Judging): Work<'check'> {
+function* checkLevels(judging: Judging): Work<'check'> {
   for (let decided = 1; judging.advance(); decided++) yield { decided };
   return judging.report();
 }

@@ -159,7 +159,7 @@ test('a present run is checked up to the moment that it shows', async () => {
   client.get('x', { consistency: 'session', server: behind });
   cluster.advance(50);
   const verdicts = async () => {
-    const { levels } = await workshop.judge(cluster);
+    const { levels } = await workshop.checkRun(cluster);
     return Object.fromEntries(levels.map(({ level, verdict }) => [level, verdict])) as Record<Level, string>;
   };
   expect(await verdicts()).toMatchObject({
@@ -167,7 +167,7 @@ test('a present run is checked up to the moment that it shows', async () => {
     'read-your-writes': 'violated',
     'monotonic-reads': 'holds',
   });
-  const report = await workshop.judge(cluster, 'read-your-writes');
+  const report = await workshop.checkRun(cluster, 'read-your-writes');
   expect(report.clients).toEqual(['w']);
   expect(report.levels[0]?.operations).toEqual([0, 1, 2]);
   cluster.seek(before);
@@ -277,39 +277,27 @@ test('the server says nothing more of a task that was cancelled, and goes on wit
     const server = new Server(hear, { pause, sliceMs: 1 });
     server.receive({ type: 'open', module });
     const seeds: [number, number] = [0, 100_000];
-    const args = { seeds, styles: ['swarm' as const], without: [], dials: '{}', guided: false, diagnose: false };
+    const args = { seeds, styles: ['swarm' as const], without: [], faultRates: '{}', guided: false, diagnose: false };
     server.receive({ type: 'start', id: 1, task: 'sweep', args });
   });
   expect(said).toEqual(['opened', 'progress 1', 'done 2']);
 });
 
-test('standard names do what the released names do', async () => {
-  const hashes = [];
-  for (const [source, method] of [
-    [{ checkers: true }, 'reconnect'],
-    [{ judges: true }, 'reconnect'],
-  ] as const) {
-    using cluster = await Cluster.create({ servers: 3, seed: 1 }, source);
-    cluster.cut(1, 2);
-    cluster[method](1, 2, { oneWay: true });
-    expect([cluster.frame().cut(1, 2), cluster.frame().cut(2, 1)]).toEqual([false, true]);
-    expect(cluster.runUntil({ type: 'history', level: 'linearizable' }).held).toBe(true);
-    expect(await workshop.checkRun(cluster, 'sequential')).toEqual(await workshop.judge(cluster, 'sequential'));
-    hashes.push(cluster.traceHash());
-  }
-  expect(hashes[0]).toBe(hashes[1]);
+test('a sweep reports its fixed fault rates', async () => {
+  const results: unknown[] = [];
+  await workshop.sweep(
+    { seeds: 1, style: 'calm', faultRates: { crash: 60 } },
+    { onProgress: (progress) => results.push(...progress.results) },
+  );
+  expect(results).toMatchObject([{ dials: { crash: 60 } }]);
+});
 
-  const trial = async (rates: object) => {
-    const results: unknown[] = [];
-    await workshop.sweep(
-      { seeds: 1, style: 'calm', ...rates },
-      { onProgress: (news) => results.push(...news.results) },
-    );
-    return results;
-  };
-  const standard = await trial({ faultRates: { crash: 60 } });
-  expect(standard).toMatchObject([{ dials: { crash: 60 } }]);
-  expect(standard).toEqual(await trial({ dials: { crash: 60 } }));
+test.for([
+  ['config.dials', () => workshop.sweep({ seeds: 1, dials: { crash: 60 } } as never)],
+  ['source.judges', () => Cluster.create({ servers: 1 }, { judges: true } as never)],
+  ['source.eager', () => Cluster.create({ servers: 1 }, { eager: true } as never)],
+] as const)('the unknown option `%s` is an error', async ([path, call]) => {
+  await expect(call()).rejects.toMatchObject({ code: 'invalidArgument', details: { path } });
 });
 
 test('a listener that throws ends its task with that error', async () => {
@@ -345,7 +333,7 @@ test('a scenario that checks histories gets an engine with checkers; the small o
   using again = await Cluster.load(cluster.save());
   expect(again.traceHash()).toBe(cluster.traceHash());
   const condition = { type: 'history', level: 'linearizable' } as const;
-  using large = await Cluster.create({ servers: 3, seed: 1 }, { judges: true });
+  using large = await Cluster.create({ servers: 3, seed: 1 }, { checkers: true });
   expect(large.runUntil(condition)).toMatchObject({ held: true });
 });
 

@@ -1,4 +1,4 @@
-import type { Happening } from '../../engine/views.js';
+import type { EventPayload } from '../../engine/views.js';
 import { englishEvent } from '../../engine/wording/events.js';
 
 const STEP_DOWN_CAUSES = {
@@ -8,7 +8,7 @@ const STEP_DOWN_CAUSES = {
 };
 
 /** The catalog's sentence, except where that has to list several causes and the event knows which one applied. */
-export function happened(event: Happening): string {
+export function happened(event: EventPayload): string {
   if (event.kind !== 'becomeFollower' || event.data.reason.type !== 'noQuorum') return englishEvent(event);
   return `S${event.server} steps down in term ${event.data.term}: ${STEP_DOWN_CAUSES[event.stepDownCause ?? 'unknown']}`;
 }

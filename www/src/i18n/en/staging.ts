@@ -1,4 +1,4 @@
-import type { Happening } from '../../engine/views.js';
+import type { EventPayload } from '../../engine/views.js';
 import { type MembershipGoal, readGoalNote } from '../../model/membership-request.js';
 import { readMoveNote, type StagingMove } from '../../model/staging-move.js';
 
@@ -18,7 +18,7 @@ function describeGoal(goal: MembershipGoal | null): string {
 export const staging = {
   name,
   /** `undefined` for any other event than a move's note. */
-  note(event: Happening): string | undefined {
+  note(event: EventPayload): string | undefined {
     if (event.kind !== 'acted') return undefined;
     const goal = readGoalNote(event.data);
     if (goal !== undefined) return `the user asks to ${describeGoal(goal)}`;

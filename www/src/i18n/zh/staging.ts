@@ -1,4 +1,4 @@
-import type { Happening } from '../../engine/views.js';
+import type { EventPayload } from '../../engine/views.js';
 import { type MembershipGoal, readGoalNote } from '../../model/membership-request.js';
 import { readMoveNote, type StagingMove } from '../../model/staging-move.js';
 import type { staging as english } from '../en/staging.js';
@@ -15,7 +15,7 @@ function describeGoal(goal: MembershipGoal | null): string {
 
 export const staging: typeof english = {
   name,
-  note(event: Happening): string | undefined {
+  note(event: EventPayload): string | undefined {
     if (event.kind !== 'acted') return undefined;
     const goal = readGoalNote(event.data);
     if (goal !== undefined) return `用户请求${describeGoal(goal)}`;

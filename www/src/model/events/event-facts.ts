@@ -1,4 +1,4 @@
-import type { EventView, Happening, MessageKind } from '../index.js';
+import type { EventPayload, EventView, MessageKind } from '../index.js';
 
 // What the diagram reads from the data of an event.
 
@@ -46,7 +46,7 @@ export type LinkChange =
   | { kind: 'partition'; groups: number[][] }
   | { kind: 'heal' };
 
-export function linkChangeOf(event: Happening): LinkChange | null {
+export function linkChangeOf(event: EventPayload): LinkChange | null {
   if (event.kind === 'linkBroke' || event.kind === 'linkRecovered') {
     if (event.server === null) return null;
     return { kind: 'set', cut: event.kind === 'linkBroke', pairs: [[event.server, event.data.to]] };
@@ -70,7 +70,7 @@ export function linkChangeOf(event: Happening): LinkChange | null {
 }
 
 /** Whether a server stops for a while or goes on, by the user's or the script's hand. */
-export function pauseOf(event: Happening): boolean | null {
+export function pauseOf(event: EventPayload): boolean | null {
   if (event.kind !== 'acted') return null;
   if (event.data.type === 'pause') return true;
   return event.data.type === 'resume' ? false : null;

@@ -1,4 +1,4 @@
-import { happeningOf, type Marker } from '../index.js';
+import { type Marker, payloadOf } from '../index.js';
 import { linkChangeOf } from './event-facts.js';
 
 /** What the scrubber marks: what the engine does, with the user's faults in the network among the faults. Commits are too many. */
@@ -30,7 +30,7 @@ export function markKind(marker: Marker): MarkKind | null {
   if (marker.event === 'restarted' || marker.kind === 'commit') return null;
   if (marker.kind !== 'action') return marker.kind;
   // The engine files partitions and cut links under what the user or the script did.
-  const change = linkChangeOf(happeningOf(marker));
+  const change = linkChangeOf(payloadOf(marker));
   return change?.kind === 'partition' || (change?.kind === 'set' && change.cut) ? 'fault' : null;
 }
 

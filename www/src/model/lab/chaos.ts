@@ -7,7 +7,7 @@ export interface ChaosForm {
   first: string;
   count: string;
   /** Fault rates that override the seed's. */
-  dials: FaultRates;
+  faultRates: FaultRates;
   /** Faults are chosen by coverage. */
   guided: boolean;
   without: readonly RuleName[];

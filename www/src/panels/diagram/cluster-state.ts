@@ -1,10 +1,10 @@
 import { ROLE, STATUS } from '../../engine/frame.js';
 import { type Envelope, linkChangeOf, pauseOf } from '../../model/events/event-facts.js';
-import { type Happening, happeningOf, type Marker, type MessageKind } from '../../model/index.js';
+import { type EventPayload, type Marker, type MessageKind, payloadOf } from '../../model/index.js';
 import { Links } from './marks/links.js';
 
 /** The fields of an event that are needed here. */
-type EventFacts = Happening & { term: number | null };
+type EventFacts = EventPayload & { term: number | null };
 
 /** The term, role and status of a server. */
 export interface ServerState {
@@ -55,7 +55,7 @@ export class ClusterState {
     const leader = past.findLast(({ event }) => event === 'becomeLeader');
     for (const marker of past) {
       const isElection = marker.event === 'becomeCandidate' || marker.event === 'becomeLeader';
-      if (!isElection || marker === leader) state.follow({ ...happeningOf(marker), term: marker.term }, null);
+      if (!isElection || marker === leader) state.follow({ ...payloadOf(marker), term: marker.term }, null);
     }
     for (const [i, server] of state.#servers.entries()) state.#servers[i] = { ...server, term: null };
     return state;

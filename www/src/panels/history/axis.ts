@@ -2,7 +2,7 @@ import { scaleLinear } from 'd3-scale';
 import { svg, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import { type TermStart, termSpans } from '../../model/events/terms.js';
-import { happeningOf, type Marker, termTint } from '../../model/index.js';
+import { type Marker, payloadOf, termTint } from '../../model/index.js';
 import { fittedNames, nameWidth } from '../../ui/graphics/names.js';
 import type { ImportedHistory } from './imported.js';
 import type { Span } from './window.js';
@@ -89,7 +89,7 @@ export function axis(
       ({
         mark,
         x: at,
-      }) => svg`<g class="world ${mark.kind}" transform="translate(${at} 23)"><title>${t.happened(happeningOf(mark))}</title>
+      }) => svg`<g class="world ${mark.kind}" transform="translate(${at} 23)"><title>${t.happened(payloadOf(mark))}</title>
         <path d=${shape(mark.kind)}></path>
         ${mark.kind === 'leader' && mark.server !== null ? svg`<text x="7" y="4">${nameAt(mark.server, at)}</text>` : ''}</g>`,
     )}

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
-import { happeningOf, type OperationView } from '../../model/index.js';
+import { type OperationView, payloadOf } from '../../model/index.js';
 import type { WorldMark } from './axis.js';
 import { outcomeOf, wordsOf } from './bars.js';
 import type { ImportedHistory } from './imported.js';
@@ -75,7 +75,7 @@ function moment(timeMs: number, { lanes, marks }: DetailsProps, t: PanelStrings)
   const parts = [
     leader && leader.server !== null ? words.leader(leader.server, leader.term) : words.noLeader,
     words.open(openAt(lanes, timeMs)),
-    fault ? words.lastFault(t.happened(happeningOf(fault)), fault.timeMs) : '',
+    fault ? words.lastFault(t.happened(payloadOf(fault)), fault.timeMs) : '',
   ];
   return `${words.moment(timeMs)}: ${parts.filter((part) => part !== '').join(' · ')}`;
 }

@@ -23,6 +23,7 @@ import { StateAtTime } from './state-at-time.js';
 /** What survives a reload. A check is deterministic, so it is repeated instead of stored. */
 interface HistoryNotes {
   outlook: Outlook;
+  /** Whether the history was checked. Stored sessions have this key. */
   isJudged: boolean;
 }
 
@@ -96,16 +97,16 @@ class HistoryPanel implements RunPanel, Resumable {
     if (run !== this.#run) return {};
     const { status } = this.#runCheck.state;
     const isCurrent = run.frame().header.branch === this.#checkedBranch;
-    const isJudged = this.#wasChecked || (isCurrent && (status === 'checking' || status === 'checked'));
+    const isChecked = this.#wasChecked || (isCurrent && (status === 'checking' || status === 'checked'));
     const outlook = this.#shown ? { span: null, follows: true } : this.#view.outlook;
-    return { ofRun: { outlook, isJudged } satisfies HistoryNotes };
+    return { ofRun: { outlook, isJudged: isChecked } satisfies HistoryNotes };
   }
 
   resume({ ofRun }: Notes, run: Run): void {
     if (ofRun === undefined) return;
-    const { outlook, isJudged } = historyNotes(ofRun, 'notes');
+    const { outlook, isJudged: isChecked } = historyNotes(ofRun, 'notes');
     this.#view.outlook = outlook;
-    this.#wasChecked = isJudged;
+    this.#wasChecked = isChecked;
     this.#run = run;
   }
 

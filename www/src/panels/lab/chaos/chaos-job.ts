@@ -13,7 +13,7 @@ import { Pace } from '../../../util/pace.js';
 import type { SweepConfig, SweepProgress } from '../../../workshop.js';
 import { type ChaosState, keyOf, type Sweep, worstFirst } from './chaos.js';
 import { captioned } from './explanation.js';
-import { type ChaosNotes, chaosNotes, MAX_FAILURES } from './stored-state.js';
+import { MAX_FAILURES, readChaosNotes, storedChaosNotes } from './stored-state.js';
 
 /** Events that are announced to screen readers. */
 export type ChaosNews =
@@ -25,7 +25,7 @@ export type ChaosNews =
 /** Runs sweeps and shrinks in the worker and keeps their results. It outlives its view. */
 export class ChaosJob implements Resumable {
   hooks: JobHooks<ChaosNews> | null = null;
-  #form: Omit<ChaosForm, 'without'> = { style: 'swarm', first: '0', count: '200', dials: {}, guided: false };
+  #form: Omit<ChaosForm, 'without'> = { style: 'swarm', first: '0', count: '200', faultRates: {}, guided: false };
   /** Rules that the user has switched off here; `null`: as in the run. */
   #without: readonly RuleName[] | null = null;
   #refusal: Refusal | null = null;
@@ -85,12 +85,12 @@ export class ChaosJob implements Resumable {
     const without = this.#without;
     const sweep = this.#sweep;
     const chosen = this.#chosen;
-    return { always: { form, without, sweep, chosen, shrunk: [...this.#shrunk] } satisfies ChaosNotes };
+    return { always: storedChaosNotes({ form, without, sweep, chosen, shrunk: [...this.#shrunk] }) };
   }
 
   /** A sweep that was running when the page closed is restored as cancelled. */
   resume({ always }: Notes): void {
-    const { form, without, sweep, chosen, shrunk } = chaosNotes(always, 'notes');
+    const { form, without, sweep, chosen, shrunk } = readChaosNotes(always);
     this.#form = form;
     this.#without = without;
     this.#sweep = sweep;
@@ -134,7 +134,7 @@ export class ChaosJob implements Resumable {
     const failures: SweepResult[] = [];
     const faults: Record<string, number> = {};
     const counts: Partial<Record<Result, number>> = {};
-    const { dials = {}, guided = false } = config;
+    const { faultRates = {}, guided = false } = config;
     const onProgress = ({ done, total, failed, results }: SweepProgress) => {
       const status = 'running';
       const sweep: Sweep = {
@@ -147,7 +147,7 @@ export class ChaosJob implements Resumable {
         failures,
         faults,
         without,
-        dials,
+        faultRates,
         guided,
       };
       if (this.#sweep?.failures !== failures) this.#begin(sweep);
@@ -208,7 +208,7 @@ export class ChaosJob implements Resumable {
     this.#shrinkProgress = 'starting';
     this.#problem = null;
     this.#changed();
-    const { without = [], dials = {}, guided = false } = this.#sweep ?? {};
+    const { without = [], faultRates = {}, guided = false } = this.#sweep ?? {};
     const { style, seed } = trial;
     const diagnosis = this.#chosen?.diagnosis;
     try {
@@ -217,7 +217,7 @@ export class ChaosJob implements Resumable {
         this.#shrinkProgress = progress;
         this.#changed();
       };
-      const failed = { style, seed, without: [...without], dials, guided, ...(diagnosis && { diagnosis }) };
+      const failed = { style, seed, without: [...without], faultRates, guided, ...(diagnosis && { diagnosis }) };
       const shrunk = await workshop.shrink(failed, { onProgress, signal: abort.signal });
       const failure = { ...shrunk, scenario: await captioned(shrunk) };
       abort.signal.throwIfAborted();
@@ -246,7 +246,7 @@ export class ChaosJob implements Resumable {
 
 /** Converts the form to the worker's request. Throws a `FormError` if a field is invalid. */
 export function configOf(
-  { style, first, count, dials, guided }: Omit<ChaosForm, 'without'>,
+  { style, first, count, faultRates, guided }: Omit<ChaosForm, 'without'>,
   without: readonly RuleName[],
 ): SweepConfig {
   const from = wholeNumber(first);
@@ -254,13 +254,13 @@ export function configOf(
   const seeds = wholeNumber(count);
   if (seeds === null) throw new FormError('count', 'wholeNumber');
   if (seeds === 0) throw new FormError('count', 'oneAtLeast');
-  return { seeds: [from, from + seeds], style, without: [...without], dials, guided, diagnose: true };
+  return { seeds: [from, from + seeds], style, without: [...without], faultRates, guided, diagnose: true };
 }
 
 function fieldAt(path: string): string | null {
   if (path === 'seeds[0]') return 'first';
   if (path.startsWith('seeds')) return 'count';
   if (path.startsWith('style')) return 'style';
-  if (path.startsWith('dials')) return 'dials';
+  if (path.startsWith('dials')) return 'faultRates';
   return path.startsWith('without') ? 'rules' : null;
 }

@@ -37,14 +37,14 @@ export interface Sweep {
   done: number;
   total: number;
   failed: number;
-  /** How many of the failed trials had each result. Absent, like the diagnoses, in a sweep that 4b4f5f8 stored. */
+  /** How many of the failed trials had each result. Absent, like the diagnoses, in an older stored sweep. */
   results?: Readonly<Partial<Record<Result, number>>>;
   perSecond: number | null;
   failures: readonly SweepResult[];
   /** How often each kind of fault occurred in all trials together. */
   faults: Readonly<Record<string, number>>;
   without: readonly RuleName[];
-  dials: FaultRates;
+  faultRates: FaultRates;
   guided: boolean;
 }
 
@@ -149,8 +149,8 @@ export class ChaosView extends PanelView {
         ${numberField(host, 'count', words.count, form.count, (count) => change({ count }))}
       </div>
       <p class="quiet style-hint">${words.styleHint[form.style]}</p>
-      ${ratesField(t, id, form.dials, (dials) => change({ dials }))}
-      ${refusal?.field === 'dials' ? refusalText(t, fieldId(id, 'dials'), refusal) : nothing}
+      ${ratesField(t, id, form.faultRates, (faultRates) => change({ faultRates }))}
+      ${refusal?.field === 'faultRates' ? refusalText(t, fieldId(id, 'faultRates'), refusal) : nothing}
       ${checkField(host, 'guided', words.guided, form.guided, (guided) => change({ guided }))}
       <p class="quiet style-hint">${words.guidedHint}</p>
       ${rulesField(host, rules, form.without, (without) => change({ without }))}
@@ -165,7 +165,7 @@ export class ChaosView extends PanelView {
     const words = this.t.chaos;
     const { status, done, total, failed, perSecond } = sweep;
     const isRunning = status === 'running';
-    const fixedRates = ratesText(sweep.dials, this.t);
+    const fixedRates = ratesText(sweep.faultRates, this.t);
     const parts = [
       words.progress(done, total),
       ...(perSecond === null ? [] : [words.pace(pace(perSecond))]),

@@ -1,5 +1,5 @@
 import * as is from '../../../engine/arguments.js';
-import type { RuleName, ShrunkFailure, SweepResult } from '../../../model/index.js';
+import type { FaultRates, RuleName, ShrunkFailure, SweepResult } from '../../../model/index.js';
 import type { ChaosForm, Trial } from '../../../model/lab/chaos.js';
 import { RESULTS } from '../../../model/lab/diagnosis.js';
 import { amount, count, objectWith, orNull, rules, scenario, text } from '../../../state/session/stored-shapes.js';
@@ -10,13 +10,21 @@ import { FAULT_KINDS } from './fault-rates.js';
 export const MAX_FAILURES = 1_000;
 
 /** The chaos state that is stored in the session. */
-export interface ChaosNotes {
+interface ChaosNotes {
   form: Omit<ChaosForm, 'without'>;
   without: readonly RuleName[] | null;
   sweep: Sweep | null;
   chosen: Trial | null;
   /** Keyed by `keyOf`. */
   shrunk: readonly (readonly [failure: string, left: ShrunkFailure])[];
+}
+
+/** Stored sessions have the fault rates under the key `dials`. */
+type Stored<T> = Omit<T, 'faultRates'> & { dials: FaultRates };
+
+interface StoredNotes extends Omit<ChaosNotes, 'form' | 'sweep'> {
+  form: Stored<ChaosNotes['form']>;
+  sweep: Stored<Sweep> | null;
 }
 
 const dials = is.record(is.oneOf(...FAULT_KINDS), count);
@@ -55,7 +63,7 @@ const sweepFields = {
   dials,
   guided: is.boolean,
 };
-const sweep = objectWith<Sweep>(
+const sweep = objectWith<Stored<Sweep>>(
   { ...sweepFields, results: is.record(is.oneOf(...RESULTS), count) },
   Object.keys(sweepFields),
 );
@@ -69,10 +77,23 @@ const leftFields = {
 };
 const left = objectWith<ShrunkFailure>({ ...leftFields, diagnosis }, Object.keys(leftFields));
 
-export const chaosNotes = objectWith<ChaosNotes>({
+const storedNotes = objectWith<StoredNotes>({
   form: objectWith({ style: is.text, first: is.text, count: is.text, dials, guided: is.boolean }),
   without: orNull(rules),
   sweep: orNull(sweep),
   chosen: orNull(objectWith(trial)),
   shrunk: is.list(objectWith({ 0: is.text, 1: left }), MAX_FAILURES),
 });
+
+export function storedChaosNotes({ form, sweep, ...rest }: ChaosNotes): StoredNotes {
+  return { ...rest, form: toStored(form), sweep: sweep && toStored(sweep) };
+}
+
+/** Throws if the stored value is damaged. */
+export function readChaosNotes(stored: unknown): ChaosNotes {
+  const { form, sweep, ...rest } = storedNotes(stored, 'notes');
+  return { ...rest, form: fromStored(form), sweep: sweep && fromStored(sweep) };
+}
+
+const toStored = <T extends { faultRates: FaultRates }>({ faultRates, ...rest }: T) => ({ ...rest, dials: faultRates });
+const fromStored = <T extends { dials: FaultRates }>({ dials, ...rest }: T) => ({ ...rest, faultRates: dials });
