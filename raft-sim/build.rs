@@ -22,7 +22,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         if file.starts_with('.') {
             continue;
         }
-        names.extend(file.strip_suffix(".json").filter(|name| *name != "expected-hashes").map(str::to_owned));
+        names.extend(file.strip_suffix(".json").map(str::to_owned));
     }
     names.sort();
     let mut list = String::new();

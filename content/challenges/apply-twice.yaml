@@ -9,6 +9,7 @@ brief:
   zh: 这个集群没有客户端会话。客户端向 `x` 追加一个 `$`，只有在结果未知时才会重试。请让它被扣两次款。节点不会自行超时，选举由你发起。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

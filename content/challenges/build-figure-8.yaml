@@ -9,6 +9,7 @@ brief:
   zh: 这里的 Leader 只要看到条目已复制到多数派就提交，哪怕它来自旧任期；当选后也不追加 no-op。请先让一个条目被提交，再选出一个没有它的 Leader。节点不会自行超时，选举由你发起。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 5
       seed: 1

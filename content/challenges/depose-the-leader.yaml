@@ -9,6 +9,7 @@ brief:
   zh: 这个集群没有预投票（pre-vote），选举定时器照常运行。你只能拔掉一个 Follower 的网线，再插回去。S1 始终连着多数派，请设法让它退位。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 5
       seed: 3

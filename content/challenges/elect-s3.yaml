@@ -8,6 +8,7 @@ brief:
   zh: Leader S1 宕机且无法恢复，你想让 S3 接任。可是写入 `x=1` 时 S3 恰好不在线。节点不会自行超时，选举由你发起。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

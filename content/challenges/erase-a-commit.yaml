@@ -8,6 +8,7 @@ brief:
   zh: "`x=1` 已在 S1、S2、S3 上提交，随后 S1 宕机。试着让 S5 在拿到这个条目之前当选。宕机、网络和超时都由你控制。试过之后再回答：能不能做到，怎样做到？"
 start:
   scenario:
+    version: 5
     cluster:
       servers: 5
       seed: 1

@@ -8,6 +8,7 @@ brief:
   zh: 五个节点之间有十条链路。选举定时器照常运行。预投票（pre-vote）和 check-quorum 都已开启：Leader 收不到多数派的响应就会退位。请切断尽量少的链路，让 Leader 退位，而且没有节点能接任。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 5
       seed: 1

@@ -8,6 +8,7 @@ brief:
   zh: 只要还有可能，Leader 就会用日志条目帮 Follower 追赶。请让 S1 别无选择，只能给 S3 发快照。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

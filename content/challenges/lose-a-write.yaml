@@ -8,6 +8,7 @@ brief:
   zh: 这个集群的节点投票时不比较日志。S1 是 Leader，节点只在你触发时才会超时。先让一次写入得到确认，再让它消失。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

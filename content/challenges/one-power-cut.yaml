@@ -9,6 +9,7 @@ brief:
   zh: 这里的 Follower 不等条目落盘就确认，而且磁盘很慢。只用一次宕机，让一次已确认的写入丢失。节点不会自行超时，选举由你发起。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

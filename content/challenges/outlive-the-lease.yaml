@@ -8,6 +8,7 @@ brief:
   zh: 所有规则都已开启。每轮心跳之后，Follower 在 1 秒内不会支持其他 Candidate，所以 S1 可以在略短于 1 秒的租约内直接响应读请求。请让它返回过期数据。时钟和超时由你控制。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

@@ -8,6 +8,7 @@ brief:
   zh: 把集群从 S1、S2、S3 迁到空节点 S4、S5、S6。客户端一直在写入，最多只等 0.5 秒。选举超时至少要 2 秒，所以一次也等不起。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       spares: 3

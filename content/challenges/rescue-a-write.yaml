@@ -8,6 +8,7 @@ brief:
   zh: S1 刚存下 `x=1` 就宕机了，其他节点都没有副本，客户端也不知道写入是否成功。不重新写入，你能让它生效吗？节点不会自行超时，选举由你发起。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

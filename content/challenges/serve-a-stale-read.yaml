@@ -9,6 +9,7 @@ brief:
   zh: 这个集群的 Leader 不向任何节点确认，直接用本地状态响应读请求。请让客户端在 `new` 写入完成之后，仍然读到 `old`。节点不会自行超时，选举由你发起。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

@@ -8,6 +8,7 @@ brief:
   zh: 节点只会投票给日志至少和自己一样新的 Candidate。请设法让 S1 把票投给一个条目比它*更少*的 Candidate。节点不会自行超时，选举由你发起。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

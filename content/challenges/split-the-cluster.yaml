@@ -9,6 +9,7 @@ brief:
   zh: S1、S2、S3 是投票成员，S4、S5 是 Learner。这个集群不经过联合共识，一步切换到新配置。请制造两个*都能*提交的 Leader。节点不会自行超时，选举由你发起。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       spares: 2

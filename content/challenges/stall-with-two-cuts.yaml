@@ -9,6 +9,7 @@ brief:
   zh: S5 已宕机，选举定时器照常运行。集群开启了预投票和投票粘性：能听到 Leader 的节点不会支持别人。但它没有 check-quorum，Leader 从不主动退位。请在仍有三个节点互相连通的情况下，让集群无法提交。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 5
       seed: 1

@@ -8,6 +8,7 @@ brief:
   zh: 四个节点还没有 Leader，哪条消息先到由你决定。请安排一场二比二的平局，再让集群走出僵局。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 4
       seed: 1

@@ -9,6 +9,7 @@ brief:
   zh: 这些节点只把投票记在内存里。请让两个节点在*同一个*任期当选。节点不会自行超时，选举由你发起。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

@@ -8,6 +8,7 @@ brief:
   zh: 这是论文中的标准 Raft，Leader 是 S1。请在 S1 仍是 Leader 的同时，再选出一个 Leader。节点不会自行超时，选举由你发起。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

@@ -8,6 +8,7 @@ brief:
   zh: S4 和 S5 已经彻底损坏，S3 也快撑不住了，而五个节点只能容忍两个宕机。请先做好准备，再让 S3 宕机，并且仍能提交写入。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 5
       seed: 1

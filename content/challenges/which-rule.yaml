@@ -10,6 +10,7 @@ brief:
   zh: 这个集群通过了测试，但作者漏掉了四条规则中的一条：持久化投票、选举限制、AppendEntries 的一致性检查、ReadIndex。请动手做实验，直到它出错。节点不会自行超时，选举由你发起。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

@@ -114,8 +114,8 @@ runs:
         claim: { type: all, conditions: [{ type: not, condition: { type: leader, server: 1, term: 1 } }, { type: not, condition: { type: violation } }] }
         view: metrics
         highlight: chart:downtime chart:elections
-        en: Candidates often time out before their votes return, too. In five seconds, 353 elections were started and 14 were won. The cluster had no leader 88% of the time.
-        zh: Candidate 也常常等不到选票返回就再次超时。五秒内发起了 353 次选举，只成功了 14 次，集群 88% 的时间没有 Leader。
+        en: Candidates often time out before their votes return, too. In five seconds, over 200 elections were started and fewer than 30 were won. The cluster had no leader most of the time.
+        zh: Candidate 也常常等不到选票返回就再次超时。五秒内发起了 200 多次选举，成功的不到 30 次，集群大部分时间都没有 Leader。
     takeaway:
       en: A timeout close to the network latency turns ordinary delays into elections. Raft stays safe, but makes little progress. Keep the timeout an order of magnitude above the round trip (§5.6).
       zh: 选举超时与网络延迟相当时，普通的延迟也会引发选举。Raft 依然安全，但几乎无法工作。选举超时应当比往返时间高一个数量级（§5.6）。

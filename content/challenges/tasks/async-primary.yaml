@@ -7,6 +7,7 @@ brief:
   zh: S1 是主节点，收到写入就立即响应，而且只在你下令时才复制。先写入 x = 2，再换掉 S1，并且保住这个值。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

@@ -7,6 +7,7 @@ brief:
   zh: 客户端 w 已写入 x = 2，S3 被隔离，停留在 x = 1。客户端 r 和 w 可以在 S1 或 S3 上做本地读，每次耗时 20 ms。请按顺序打破三种保证，每次只打破一种。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

@@ -7,6 +7,7 @@ brief:
   zh: S1 是 Leader，投票成员为 S1、S2、S3，Learner S4 已追上日志。通常一个条目有两份副本就能提交。请找出两份副本也不够的情形。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       spares: 1

@@ -9,6 +9,7 @@ brief:
   zh: 这里的 Follower 即使没有冲突，也会按每条 AppendEntries 截断日志。S3 被隔离，网络里还暂扣着一条发往 S2 的旧消息，其中只有 x = 1。请利用它让一次新的写入丢失。心跳间隔长达数分钟，不会造成干扰。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

@@ -7,6 +7,7 @@ brief:
   zh: 这里 N = 3、W = 2，但 R = 1，节点直接用自己的副本回答读请求。每个副本都是 x = 1。请让客户端在写入 2 完成之后仍然读到 1。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

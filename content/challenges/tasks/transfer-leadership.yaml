@@ -7,6 +7,7 @@ brief:
   zh: S1 是 Leader，选举超时为 300 到 600 ms。把领导权移交给一个已宕机的节点，看看写入会怎样。
 start:
   scenario:
+    version: 5
     cluster:
       servers: 3
       seed: 1

@@ -271,7 +271,6 @@ fn built_in_scenarios_run_by_name() {
     let files = std::fs::read_dir(format!("{ROOT}/scenarios")).unwrap();
     let files = files.map(|entry| entry.unwrap().file_name().into_string().unwrap());
     let mut names: Vec<_> = files.filter_map(|file| Some(file.strip_suffix(".json")?.to_owned())).collect();
-    names.retain(|name| name != "expected-hashes");
     names.sort();
     let list = run("list").stdout;
     assert_eq!(list.lines().map(|line| line.split(' ').next().unwrap()).collect::<Vec<_>>(), names);

@@ -76,7 +76,6 @@ fn built_in(steps: usize) -> Vec<Timeline> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenarios");
     let mut paths: Vec<_> = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "json"));
-    paths.retain(|path| !path.ends_with("expected-hashes.json"));
     paths.sort();
     let run = |scenario: Scenario| match Timeline::new(scenario) {
         Ok(mut timeline) => {

@@ -6,9 +6,7 @@ use raft_sim::{Action, EventId, Expected, Level, RuleName, Run, Scenario, Scenar
 fn all() -> Vec<Scenario> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenarios");
     let mut paths: Vec<_> = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
-    paths.retain(|path| {
-        path.extension().is_some_and(|extension| extension == "json") && !path.ends_with("expected-hashes.json")
-    });
+    paths.retain(|path| path.extension().is_some_and(|extension| extension == "json"));
     paths.sort();
     let read = |path: &std::path::PathBuf| {
         let scenario = Scenario::parse(&std::fs::read_to_string(path).unwrap()).unwrap();

@@ -418,9 +418,9 @@ fn recordings_without_end_are_refused() {
 #[test]
 fn hashes_of_the_scenarios_are_pinned() {
     let folder = std::path::Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../scenarios"));
-    let pinned = folder.join("expected-hashes.json");
+    let pinned = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/all/expected-hashes.json");
     let mut files: Vec<_> = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
-    files.retain(|path| path.extension().is_some_and(|extension| extension == "json") && *path != pinned);
+    files.retain(|path| path.extension().is_some_and(|extension| extension == "json"));
     files.sort();
     let mut found = serde_json::Map::new();
     for file in files {

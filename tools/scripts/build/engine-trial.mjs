@@ -39,7 +39,7 @@ if (workerData?.glue) {
   const { createGlue } = await import(workerData.glue);
   const module = await WebAssembly.compile(readFileSync(join(generated, 'raft_wasm_bg.wasm')));
   for (const file of listFolder(at('scenarios'))) {
-    if (!/^(?!expected-hashes).*\.json$/.test(file)) continue;
+    if (!file.endsWith('.json')) continue;
     const text = readFileSync(at('scenarios', file), 'utf8');
     // Another design than Raft does not run on the core.
     if (JSON.parse(text).cluster.design) continue;

@@ -7,7 +7,7 @@ import { at } from '../build/paths.mjs';
 const MODULE = /^\0?scenario-titles:(\w+)$/;
 
 function titlesIn(language) {
-  const names = listFolder(at('scenarios')).filter((name) => /^(?!expected-hashes).*\.json$/.test(name));
+  const names = listFolder(at('scenarios')).filter((name) => name.endsWith('.json'));
   const title = (name) => JSON.parse(readFileSync(at('scenarios', name), 'utf8')).title;
   return Object.fromEntries(names.sort().map((name) => [name.replace('.json', ''), title(name)[language]]));
 }

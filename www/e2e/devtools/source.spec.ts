@@ -95,7 +95,7 @@ test('a breakpoint at raft.source(event) is hit for every kind of event of the c
     globalThis.modules = { ...(await import(${engine})), ...(await import(${devtools})) };
   })()`);
   const files = listFolder(FOLDER)
-    .filter((name) => /^(?!expected-hashes).*\.json$/.test(name))
+    .filter((name) => name.endsWith('.json'))
     .map((name) => readFileSync(new URL(name, FOLDER), 'utf8'))
     .filter((text) => !JSON.parse(text).cluster.design);
   const handle = await page.evaluateHandle(findCases, [...files, ...RARE]);

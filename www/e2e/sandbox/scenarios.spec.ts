@@ -86,9 +86,11 @@ test('split brain: two leaders in different terms, one of which can commit; all 
 
 test('every experiment and variant, with and without its rule, is the same run in the browser as natively', async () => {
   const folder = new URL('../../../scenarios/', import.meta.url);
-  const names = listFolder(folder).filter((name) => name.endsWith('.json') && name !== 'expected-hashes.json');
+  const names = listFolder(folder).filter((name) => name.endsWith('.json'));
   const scenarios = names.map((name) => readFileSync(new URL(name, folder), 'utf8')).filter(isOfRaft);
-  const hashes: Record<string, unknown> = JSON.parse(readFileSync(new URL('expected-hashes.json', folder), 'utf8'));
+  const hashes: Record<string, unknown> = JSON.parse(
+    readFileSync(new URL('../raft-sim/tests/all/expected-hashes.json', folder), 'utf8'),
+  );
   const others = names.filter((name) => !isOfRaft(readFileSync(new URL(name, folder), 'utf8')));
   const expected = Object.fromEntries(
     Object.entries(hashes).filter(([run]) => !others.some((name) => run.startsWith(name.replace('.json', '')))),

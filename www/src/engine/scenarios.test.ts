@@ -10,11 +10,9 @@ import { Workshop } from '../workshop.js';
 const ROOT = new URL('../../../', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, ROOT), 'utf8');
 
-const FILES = listFolder(new URL('scenarios', ROOT)).filter(
-  (name) => name.endsWith('.json') && name !== 'expected-hashes.json',
-);
+const FILES = listFolder(new URL('scenarios', ROOT)).filter((name) => name.endsWith('.json'));
 const EXPECTED: Record<string, { steps: number; events: number; traceHash: string; stateHash: string }> = JSON.parse(
-  read('scenarios/expected-hashes.json'),
+  read('raft-sim/tests/all/expected-hashes.json'),
 );
 
 test('every run goes as it says in the compiled engine, and is the native run bit for bit', async () => {

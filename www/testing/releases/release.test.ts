@@ -118,9 +118,8 @@ describe('what the pages stored', () => {
 });
 
 describe('texts, modules and challenges', () => {
-  test.each(distinctRows('texts.jsonl'))('a text of $release keeps its version and its story (%#)', async (stored) => {
+  test.each(distinctRows('texts.jsonl'))('a text of $release keeps its story (%#)', async (stored) => {
     const build = { Cluster: engine.Cluster, workshop: workshop.Workshop.shared(), compile };
-    expect(await compile(stored.text)).toMatchObject({ version: stored.version });
     expect(await observe(build, 'text', stored.text)).toEqual(stored.story);
   });
 

@@ -5,13 +5,12 @@ import { Cluster } from '../../engine.js';
 import type { Scenario } from '../../model/index.js';
 import { type Anchor, runKey } from '../../model/lessons/lesson.js';
 import { pageError } from '../../model/reasons.js';
+import { DEFAULT_JSON_VERSION } from '../../model/text-form/compiler/versions.js';
 import { loadModule } from '../../state/failure.js';
 import { baselineJson, lessonOf, scenarioJson, scenarioNames } from '../../state/sources/scenarios.js';
 import { reach, scriptedRun } from '../../state/story/lesson-story.js';
 import { isBaseline, openSimulation, type Simulation } from './simulation.js';
 import type { Challenge, LessonStart } from './types.js';
-
-const SCENARIO_VERSION = 3;
 
 /** A scenario, and what its run waits for, in order. */
 interface Opening {
@@ -29,7 +28,7 @@ export async function openStart(challenge: Challenge, ruleOn = false): Promise<S
     'lesson' in start
       ? await lessonOpening(start)
       : {
-          scenario: { version: SCENARIO_VERSION, id, title, script: [], ...start.scenario },
+          scenario: { version: DEFAULT_JSON_VERSION, id, title, script: [], ...start.scenario },
           anchors: [{ line: start.scenario.script?.length ?? 0 }],
         };
   const { variants: _variants, breaks: _breaks, question: _question, ...rest } = opening.scenario;

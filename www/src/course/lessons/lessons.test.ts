@@ -9,6 +9,7 @@ import { readLesson } from '../../../../tools/scripts/site/lesson-files.mjs';
 import { atLessonStep } from '../../../testing/lesson-step.js';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { testSample } from '../../../testing/sample.js';
+import { Cluster } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { appearance, countBits } from '../../model/index.js';
 import { type LessonRun, type Step, versusOf } from '../../model/lessons/lesson.js';
@@ -25,7 +26,7 @@ const at = (path: string) => new URL(`../../../../${path}`, import.meta.url);
 const scenarioText = (id: string) => readFileSync(at(`scenarios/${id}.json`), 'utf8');
 const namesIn = (folder: string, ending: string) =>
   listFolder(at(folder))
-    .filter((name) => name.endsWith(ending) && name !== 'expected-hashes.json')
+    .filter((name) => name.endsWith(ending))
     .map((name) => name.slice(0, -ending.length))
     .sort();
 const IDS = readCurriculum().chapters.flatMap(({ lessons }) => lessons);
@@ -233,4 +234,19 @@ test('a step finds its script step by name, in the script of its own run', () =>
   );
   expect(() => withLineNumbers(lessonAt(1), scenario)).toThrow('no script step has the name 1');
   expect(() => withLineNumbers(lessonAt('twice'), scenario)).toThrow('several script steps have the name "twice"');
+});
+
+test.for<[scenario: string, variant: string | undefined, version: number]>([
+  ['figure-8', undefined, 3],
+  ['election-timer-reset', undefined, 4],
+  ['timeout-bounds', 'too-short', 3],
+  ['figure-7', undefined, 2],
+])('a stored link to %s %s with scenario version %i keeps its captions', async ([scenario, variant, version]) => {
+  const captionsOf = (run: Cluster) => lessonFor(run)?.story.moments.map(({ text }) => text.en);
+  using current = await openCluster({ scenario, variant });
+  using stored = await Cluster.fromScenario({ ...current.experiment, version });
+  using opened = await openCluster({ text: (await stored.link()).replace(/^[^#]*/, '') });
+  expect(opened.experiment.version).toBe(version);
+  expect(captionsOf(current)).not.toHaveLength(0);
+  expect(captionsOf(opened)).toEqual(captionsOf(current));
 });

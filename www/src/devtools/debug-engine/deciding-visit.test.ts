@@ -86,7 +86,7 @@ const stopAt = (place: Place, value: unknown = null): Stop[] => [{ ...sourceOf(p
 const eventsOf = (cluster: Cluster): EventView[] => cluster.events({ limit: 100_000 }).filter(({ step }) => step > 0);
 
 async function* builtInRuns(): AsyncGenerator<[string, Cluster]> {
-  const files = listFolder(SCENARIOS).filter((name) => /^(?!expected-hashes).*\.json$/.test(name));
+  const files = listFolder(SCENARIOS).filter((name) => name.endsWith('.json'));
   for (const file of sampledInCi(files, { stride: 6 })) {
     const text = readFileSync(new URL(file, SCENARIOS), 'utf8');
     if (JSON.parse(text).cluster.design) continue;

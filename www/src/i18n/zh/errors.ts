@@ -25,7 +25,11 @@ export function chineseError({ code, message, details, reason = '', args = {} }:
       : fill(REASONS[(args.template ?? reason) as keyof typeof REASONS], (name) =>
           name === 'known' ? args.known?.replaceAll(', ', '、') : args[name],
         );
-  return [...place.filter(Boolean), withServerNames(said, Object(details).names) + hint(`"${suggestion}"`)].join('：');
+  const isOfElection = reason === 'cannotWin' || reason === 'nobodyWins';
+  const upgrade =
+    isOfElection && args.version ? `；如果这段文本在旧版本中能运行，可加一行 "version ${args.version}"` : '';
+  const advice = hint(`"${suggestion}"`) + upgrade;
+  return [...place.filter(Boolean), withServerNames(said, Object(details).names) + advice].join('：');
 }
 
 /** The meaning of each error code. */

@@ -135,9 +135,7 @@ describe('the interface', () => {
 });
 
 describe('the scenarios', () => {
-  const files = listFolder(new URL('scenarios', ROOT)).filter(
-    (name) => name.endsWith('.json') && name !== 'expected-hashes.json',
-  );
+  const files = listFolder(new URL('scenarios', ROOT)).filter((name) => name.endsWith('.json'));
 
   /** Every text of a document, by its path. */
   function* texts(value: unknown, path: string): Generator<[path: string, text: { en: string; zh?: string }]> {

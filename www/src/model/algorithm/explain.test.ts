@@ -102,7 +102,7 @@ function checkSteps(name: string, cluster: Cluster, next: () => boolean, most: n
 
 async function checkScenarios(most: number) {
   for (const file of sampledInCi(listFolder(new URL('scenarios', ROOT)), { stride: 6 })) {
-    if (!/^(?!expected-hashes).*\.json$/.test(file) || scenario(file.slice(0, -5)).cluster.design) continue;
+    if (!file.endsWith('.json') || scenario(file.slice(0, -5)).cluster.design) continue;
     using whole = await Cluster.fromScenario(read(`scenarios/${file}`));
     for (const run of whole.runs()) {
       if (run.scenario.cluster.design) continue;

@@ -13,9 +13,7 @@ import { RecordedRun } from './recorded-run.js';
 
 const SCENARIOS = new URL('../../../../scenarios/', import.meta.url);
 const scenario = (name: string) => readFileSync(new URL(name, SCENARIOS), 'utf8');
-const FILES = listFolder(SCENARIOS).filter(
-  (name) => name.endsWith('.json') && name !== 'expected-hashes.json' && !/"design"/.test(scenario(name)),
-);
+const FILES = listFolder(SCENARIOS).filter((name) => name.endsWith('.json') && !/"design"/.test(scenario(name)));
 /** Between them: violations, snapshots, clients and their retries, partitions and crashes. */
 const SAMPLE = ['figure-8.json', 'stale-read.json', 'install-snapshot.json', 'executed-twice.json'];
 /** In a long run, logs and the history are compared whole at every hundredth step, and otherwise by this many last items. */

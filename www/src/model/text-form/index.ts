@@ -5,7 +5,7 @@ import { withServerNames } from '../../engine/failure.js';
 import type { Scenario } from '../../engine.js';
 import { joinedTerms } from './advice/warnings.js';
 import { type Compiled, Compiler } from './compiler/compile.js';
-import { FIRST_VERSION, mayHaveFirstVersion } from './compiler/versions.js';
+import { FIRST_VERSION } from './compiler/versions.js';
 import { inLine, reworded } from './parser/line.js';
 import { textError } from './reasons.js';
 import type { IgnoredGroups, Script } from './script.js';
@@ -19,8 +19,9 @@ export { parse, refuseAdditions } from './parser/parse.js';
 export async function compileText(script: Script): Promise<Compiled> {
   const { names } = script.settings;
   try {
-    return await compileInSomeVersion(script);
-  } catch (error) {
+    return await new Compiler(script).run();
+  } catch (thrown) {
+    const error = thrown instanceof RaftError ? withVersionHint(thrown, script) : thrown;
     const misread = error instanceof RaftError && misreadLine(script, error);
     if (misread) throw inLine(misread.line, textError('ignoredGroups', { read: misread.read, meant: misread.meant }));
     const joined = joinedTerms(script.statements);
@@ -44,22 +45,12 @@ function misreadLine({ ignoredGroups = [], settings }: Script, error: RaftError)
   );
 }
 
-/** A text that compiled once is never an error. If it fails in both versions, the error is that of the default one. */
-async function compileInSomeVersion(script: Script): Promise<Compiled> {
-  try {
-    return await new Compiler(script).run();
-  } catch (error) {
-    if (!(error instanceof RaftError) || error.code === 'panic' || !mayHaveFirstVersion(script)) throw error;
-    if (error.reason === 'textRunTooLong' && isFarTooLong(script, Object(error.details).line)) throw error;
-    const settings = { ...script.settings, version: FIRST_VERSION };
-    return new Compiler({ ...script, settings }).run().catch(() => Promise.reject(error));
-  }
-}
-
-/** Whether most of the waiting is still to come after `line`, so that the text passes the limit in either version. */
-function isFarTooLong({ statements }: Script, line: number): boolean {
-  const waits = statements.filter((one) => one.type === 'wait');
-  return waits.reduce((balance, one) => balance + (one.line > line ? one.ms : -one.ms), 0) > 0;
+/** An election can end differently in the first version, so its error says how to choose that. Translations use `args.version`. */
+function withVersionHint(error: RaftError, { settings }: Script): RaftError {
+  if (settings.version !== undefined || (error.reason !== 'cannotWin' && error.reason !== 'nobodyWins')) return error;
+  const message = `${error.message}; a text that worked in an earlier release may need the line "version ${FIRST_VERSION}"`;
+  const args = { ...error.args, version: String(FIRST_VERSION) };
+  return new RaftError(error.code, message, error.details, { reason: error.reason, args });
 }
 
 export const scenarioOf = async (script: Script): Promise<Scenario> => (await compileText(script)).scenario;

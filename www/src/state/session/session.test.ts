@@ -91,7 +91,7 @@ test('only the damaged fields of a stored run are dropped', async () => {
 
 test('every built-in scenario passes the validation of stored scenarios', () => {
   const folder = new URL('../../../../scenarios/', import.meta.url);
-  const names = listFolder(folder).filter((name) => name.endsWith('.json') && name !== 'expected-hashes.json');
+  const names = listFolder(folder).filter((name) => name.endsWith('.json'));
   expect(names.length).toBeGreaterThan(50);
   for (const name of names)
     expect(() => scenario(JSON.parse(readFileSync(new URL(name, folder), 'utf8')), name)).not.toThrow();

@@ -4,13 +4,7 @@ import { pageError } from '../../model/reasons.js';
 import { loadModule } from '../failure.js';
 
 /** The built-in scenarios. Each is fetched on first use. */
-const FILES = import.meta.glob<string>(
-  ['../../../../scenarios/*.json', '!../../../../scenarios/expected-hashes.json'],
-  {
-    query: '?raw',
-    import: 'default',
-  },
-);
+const FILES = import.meta.glob<string>('../../../../scenarios/*.json', { query: '?raw', import: 'default' });
 
 const LESSONS = import.meta.glob<Lesson>('../../../../content/lessons/*.yaml', { import: 'default' });
 

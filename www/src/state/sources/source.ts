@@ -6,7 +6,7 @@ import { isPreset, PRESETS, SPARES } from '../../model/cluster/presets.js';
 import { displayIn, withDisplay } from '../../model/figure/display.js';
 import { decodeFile } from '../../model/read-file.js';
 import { pageError } from '../../model/reasons.js';
-import { DEFAULT_VERSION } from '../../model/text-form/compiler/versions.js';
+import { DEFAULT_JSON_VERSION } from '../../model/text-form/compiler/versions.js';
 import type { CompiledLine } from '../../model/text-form/script.js';
 import { readText } from '../../util/decode.js';
 import { parseJsonc } from '../../util/json.js';
@@ -67,7 +67,7 @@ const LINK = /^#(?:v\d+:|.*$)/;
 const ONE_COMMENT = /^(?:#(?!v\d+:)|\/\/).*$/;
 /** How much of a text is read to tell the text form from JSON. */
 const SNIFF_LENGTH = 20_000;
-const SCENARIO_DEFAULTS = { version: DEFAULT_VERSION, id: 'inline', title: 'Raft' };
+const SCENARIO_DEFAULTS = { version: DEFAULT_JSON_VERSION, id: 'inline', title: 'Raft' };
 
 const fromTextForm = new WeakSet<Run>();
 const compiledLines = new WeakMap<Run, CompiledLine[]>();

@@ -66,7 +66,10 @@ export function reach(scripted: ScriptedRun, { line = 0, when, afterMs }: Anchor
   return afterMs === undefined || run.advanceTo(run.timeMs + afterMs, MAX_STEPS) < MAX_STEPS;
 }
 
-/** Finds the built-in lesson of which `scenario` is exactly one run. The lesson is played in a separate cluster. */
+/**
+ * Finds the built-in lesson of which `scenario` is one run. The lesson is played in a separate cluster. A stored link may have an
+ * earlier scenario version, whose servers can behave differently; it gets the lesson only if every step's claim holds for it.
+ */
 export async function builtInLesson(scenario: Scenario): Promise<RunLesson | null> {
   if (!scenarioNames().includes(scenario.id)) return null;
   const [lesson, json] = await Promise.all([lessonOf(scenario.id), scenarioJson(scenario.id)]);
@@ -77,17 +80,30 @@ export async function builtInLesson(scenario: Scenario): Promise<RunLesson | nul
   base.dispose();
   const run = found && lesson.runs[runKey(found.name)];
   if (!run) return null;
-  const cluster = await Cluster.fromScenario(JSON.stringify(found.scenario));
+  const cluster = await Cluster.fromScenario(JSON.stringify({ ...found.scenario, version: scenario.version }));
   try {
+    const isCurrent = scenario.version === found.scenario.version;
+    const story = isCurrent ? lessonStory(scriptedRun(cluster), run) : storyIfTrue(cluster, run);
+    if (!story) return null;
     const main = { id: undefined, title: lesson.runs.main?.label ?? title };
     return {
-      story: lessonStory(scriptedRun(cluster), run),
+      story,
       variants: variants.length > 0 ? [main, ...variants] : [],
       variant: variants.find(({ id }) => runKey(found.name).split('/')[0] === id)?.id,
     };
   } finally {
     cluster.dispose();
   }
+}
+
+/** The story of a lesson's run, unless a step is not reached or its claim does not hold. */
+function storyIfTrue(cluster: Cluster, run: LessonRun): Story | undefined {
+  const scripted = scriptedRun(cluster);
+  const isTrue = run.steps.every(
+    ({ at, claim }) => reach(scripted, at) && cluster.runUntil(claim, { maxSteps: 0 }).held,
+  );
+  cluster.seek(0);
+  return isTrue ? lessonStory(scripted, run) : undefined;
 }
 
 /** A new run of the same scenario, without the lines of its script that come after a moment. Moves `whole`. */
@@ -110,10 +126,11 @@ export async function withScriptCut<R extends Run>(
 }
 
 /**
- * A key that is equal for scenarios that produce the same run. Rules are on by default, so it lists only those that are
- * off.
+ * A key that is equal for scenarios with the same cluster and the same actions. Rules are on by default, so it lists only those
+ * that are off. The expectations of a script's lines do not change its run.
  */
-function behaviourKey({ version, cluster: { rules = {}, ...cluster }, script }: Scenario): string {
+function behaviourKey({ cluster: { rules = {}, ...cluster }, script }: Scenario): string {
   const off = Object.entries(rules).flatMap(([name, on]) => (on ? [] : [name]));
-  return JSON.stringify([version, cluster, off.sort(), script]);
+  const lines = script.map(({ expect: _on, expectOff: _off, meanwhile: _meanwhile, ...line }) => line);
+  return JSON.stringify([cluster, off.sort(), lines]);
 }

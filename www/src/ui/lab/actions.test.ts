@@ -51,7 +51,7 @@ const said = (cluster: Cluster) =>
 test('every action of every scenario is described in the words of the engine', { tags: 'full' }, async () => {
   const kinds = new Set<string>();
   for (const file of listFolder(SCENARIOS)) {
-    if (file === 'expected-hashes.json' || OTHER_DESIGNS.has(file)) continue;
+    if (OTHER_DESIGNS.has(file)) continue;
     const cluster = await Cluster.fromScenario(readFileSync(new URL(file, SCENARIOS), 'utf8'));
     cluster.runScript({ maxSteps: 20_000 });
     const ours = stepsOf(cluster.scenario()).map(({ action }) => action);

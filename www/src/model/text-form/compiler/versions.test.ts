@@ -1,21 +1,43 @@
 import { expect, test } from 'vitest';
-import { Cluster } from '../../../engine.js';
+import { failureOf } from '../../../engine/error.js';
+import { Cluster, type Scenario } from '../../../engine.js';
+import { chineseError } from '../../../i18n/zh/errors.js';
 import { compile } from '../../../publish/markdown/recorder.js';
 import { LATEST_VERSION } from './versions.js';
 
-test('a text or JSON in place has version 3 unless it names another', async () => {
-  expect(await compile('elect S1')).toMatchObject({ version: 3 });
+const failureIn = (text: string) => compile(text).then(() => expect.unreachable(), failureOf);
+
+test('a text has the latest version, and JSON has version 3, unless it names another', async () => {
+  expect(await compile('elect S1')).toMatchObject({ version: LATEST_VERSION });
   expect(await compile('{ "cluster": { "servers": 3 } }')).toMatchObject({ version: 3 });
   for (let version = 2; version <= LATEST_VERSION; version++)
     expect(await compile(`elect S1\nversion ${version}`)).toMatchObject({ version });
   await expect(compile('elect S1\nversion 1')).rejects.toThrow('line 2: "1" is not a whole number from 2 to');
 });
 
-test('a text that fails only as version 3 has version 2, and other errors stay', async () => {
+test('a server that lacks a committed write cannot be elected, and the error names the line that allows another winner', async () => {
   const text = 'servers 3\nelect S1\nisolate S3\nwrite x = 1\ncrash S1\nheal\nwait 2s\nelect S3';
-  expect(await compile(text)).toMatchObject({ version: 2 });
-  await expect(compile(`${text}\nappend later`)).rejects.toThrow('line 8: S3 cannot win');
-  await expect(compile('crash S1\nelect S1')).rejects.toThrow('line 2: S1 is crashed');
+  const failure = await failureIn(text);
+  expect(failure).toMatchObject({ reason: 'cannotWin', details: { line: 8 } });
+  for (const message of [failure.message, chineseError(failure)]) expect(message).toContain('"version 2"');
+  expect(await compile(`version 2\n${text}`)).toMatchObject({ version: 2 });
+});
+
+test.for([
+  ['crash S1 S2 S3\nwait for leader', true],
+  ['version 5\nisolate S1\nelect S1', false],
+  ['crash S1\nelect S1', false],
+] as const)('the error of %j mentions version 2: %s', async ([text, isMentioned]) => {
+  const failure = await failureIn(text);
+  for (const message of [failure.message, chineseError(failure)])
+    expect(message.includes('version 2')).toBe(isMentioned);
+});
+
+test('a reader who slows every disk of a text still gets a leader', async () => {
+  const scenario = (await compile('servers 3\ntimeouts 150ms 300ms')) as Scenario;
+  using cluster = await Cluster.fromScenario({ ...scenario, script: [] });
+  for (const server of [1, 2, 3]) cluster.act({ type: 'setDiskLatency', server, ms: 200 });
+  expect(cluster.runUntil({ type: 'leader' }, { maxSteps: 5_000 }).held).toBe(true);
 });
 
 test('the latest version of a text is that of a new run', async () => {

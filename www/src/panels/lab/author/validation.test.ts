@@ -116,7 +116,7 @@ test('an error that only the engine finds is reported at the path that it names'
 });
 
 test('every built-in scenario is free of mistakes', async () => {
-  for (const file of listFolder(SCENARIOS).filter((name) => name !== 'expected-hashes.json')) {
+  for (const file of listFolder(SCENARIOS)) {
     expect([file, told(readFileSync(new URL(file, SCENARIOS), 'utf8'))]).toEqual([file, []]);
   }
 });
