@@ -8,7 +8,7 @@ import * as is from './engine/arguments.js';
 import { Cluster, RaftError } from './engine.js';
 
 export type { BreakOn } from './devtools/break-on.js';
-export type { NextChangeOptions, RaftConsole } from './devtools/console.js';
+export type { RaftConsole } from './devtools/console.js';
 export type { NodeInput } from './devtools/debug-engine/handler-calls.js';
 export type { NodeVariables, StepIntoOptions, SteppedInto } from './devtools/debug-engine/step-into.js';
 export type { ConsoleServer, WithServers } from './devtools/servers.js';

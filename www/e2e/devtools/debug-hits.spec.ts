@@ -61,7 +61,7 @@ const WAYS: [name: string, setUp: string, advance: Advance][] = [
   ['Auto traffic', LED, playUntil('returned', press('traffic'))],
   ['raft.step', WRITING, call('raft.step(6)')],
   ['raft.run and raft.tick', WRITING, call('raft.run(15); raft.tick(15)')],
-  ['raft.nextChange', CRASHED, call("raft.nextChange(); raft.nextChange({ stops: 'sandbox' })")],
+  ['raft.nextChange', CRASHED, call('raft.nextChange(); raft.nextChange()')],
   ['raft.elect', CRASHED, call('raft.elect(2)')],
   ['raft.splitVote', FRESH, call('raft.splitVote()')],
   [

@@ -43,7 +43,7 @@ async function pauseAt(code: string, action: string) {
         paused = await tools.press(command, paused, ranges);
         expect(line()).toMatchObject({ isIgnored: false });
         // `self` is a node only in its methods, after their prologues.
-        const followers = '(self?.state?.progress ?? raft.node(1).progress).map((it) => it.id ?? it.server)';
+        const followers = '(self?.leadership?.progress ?? raft.node(1).progress).map((it) => it.id ?? it.server)';
         await expect(evaluate(followers), line().text).resolves.toEqual([2, 3]);
       }
       return presses;

@@ -36,14 +36,6 @@ import type { DebugTarget } from './target.js';
 import { Tracks } from './tracks.js';
 import { type Change, ClusterState, type InFlightMessage, LogEntry, RaftEvent, type ServerState } from './values.js';
 
-export interface NextChangeOptions {
-  /**
-   * `'sandbox'` also stops, like the Sandbox's Next change, at each stage of a snapshot and when a learner has caught up,
-   * but only for the first ignored campaign of a removed server. The default is `'basic'`.
-   */
-  stops?: 'basic' | 'sandbox';
-}
-
 /**
  * The console API. An action pauses playback, stops at `breakOn` and returns its events. Of more than 100,000, it returns the last,
  * with a warning. A wrong or extra argument throws a `RaftError` and changes nothing. A server is a number, a name such as `'S1'`, or `'leader'`.
@@ -59,11 +51,8 @@ export interface RaftConsole {
   pause(): void;
   /** Pauses and goes to a recorded step of the current branch, or to the last one if `step` is beyond it. */
   seek(step: number): void;
-  /**
-   * Pauses and goes back `n` steps, 1 by default, at most to the start. Every console has this method. It is optional so that
-   * a program's own implementation of this interface compiles without it.
-   */
-  stepBack?(n?: number): void;
+  /** Pauses and goes back `n` steps, 1 by default, at most to the start. */
+  stepBack(n?: number): void;
   /** Advances simulated time by `ms`, 1 by default. */
   tick(ms?: number): RaftEvent[];
   /** Advances one server's clock by `n` ticks, and fires its due timers. */
@@ -123,16 +112,14 @@ export interface RaftConsole {
   /** Executes `n` steps, or fewer if a breakpoint is hit. Returns their events. */
   step(n?: number): RaftEvent[];
   /**
-   * Steps past heartbeats to the next change, such as a vote, a new entry, a commit or a fault.
+   * Steps past heartbeats to the next change, such as a vote, a new entry, a commit or a fault, as the Sandbox's Next change does.
    * In an idle cluster, it gives up after two election timeouts.
    */
-  nextChange(options?: NextChangeOptions): RaftEvent[];
+  nextChange(): RaftEvent[];
   /** Runs for `ms` of simulated time, or until a breakpoint is hit, for at most 1,000,000 steps. Returns the events. */
   run(ms: number): RaftEvent[];
   /** Prints and returns the chain of causes of an event, which ends with the event. Without one, it explains the current step. */
   why(event?: EventRef): RaftEvent[];
-  // biome-ignore lint/suspicious/noExplicitAny: released programs use this parameter's type both with and without `undefined`.
-  why(event?: any): RaftEvent[];
   /** The line of raft-core that decided an event. `null` for an event of the simulator, such as a crash. */
   source(event: EventRef): SourceLine | null;
   /** What differs between two recorded steps. `stepB` is the current step unless it is given. */
@@ -166,7 +153,6 @@ const END_OF_TIME_MS = 1e9;
 const CLIENT = 'console';
 
 const asText = (value: string | number) => (Number.isFinite(value) ? String(value) : value) as string;
-const stops = is.oneOf('basic', 'sandbox');
 const eventKind = is.oneOf(...Object.values(EVENT_GROUPS).flat());
 
 export function createConsole(target: DebugTarget): RaftConsole {
@@ -316,9 +302,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
       // An element that is not ready queues the steps.
       return eventsOf(() => target.step(n));
     },
-    // As a callback, it can get any value, so only `stops` is checked.
-    nextChange: (options) =>
-      drive('nextChange', (it) => it.nextChange(stops(options?.stops ?? 'basic', 'options.stops'))),
+    nextChange: () => drive('nextChange', (it) => it.nextChange()),
     run(ms) {
       const until = timeAfter(cluster(), ms);
       warnIfLong(breakpoints(), { ms });

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { attach, type ClusterState, type RaftConsole, type RaftEvent } from '../devtools.js';
+import { attach, type ClusterState, type RaftEvent } from '../devtools.js';
 import { Instance } from '../engine/loading/instance.js';
 import { Cluster } from '../engine.js';
 
@@ -172,11 +172,11 @@ test('stepBack goes back, at most to the start, and help lists it', async () => 
   const { cluster, raft } = await start();
   raft.step(5);
   const steps = [undefined, 2, 9].map((n) => {
-    raft.stepBack?.(n);
+    raft.stepBack(n);
     return cluster.frame().header.step;
   });
   expect(steps).toEqual([4, 2, 0]);
-  expect(() => raft.stepBack?.(-1)).toThrow('Example: raft.stepBack()');
+  expect(() => raft.stepBack(-1)).toThrow('Example: raft.stepBack()');
   raft.help();
   expect(info.mock.lastCall?.[0]).toContain('raft.stepBack()');
 });
@@ -185,16 +185,6 @@ test('help has an example of every member', async () => {
   const { raft } = await start();
   raft.help();
   for (const name of Object.keys(raft)) expect(info.mock.lastCall?.[0]).toContain(`raft.${name}(`);
-});
-
-test('programs that use the type of why compile as they did with 0.1.10 and 0.1.11', async () => {
-  const { raft } = await elected();
-  const why: typeof raft.why = (event) => (raft.source(event) ? raft.why(event) : []);
-  const source = (event: Parameters<typeof raft.why>[0]) => raft.source(event);
-  const won = raft.last('becomeLeader');
-  expect(why(won)).toEqual(raft.why(won));
-  expect(source(won)).not.toBeNull();
-  expect(raft.why()).not.toEqual([]);
 });
 
 async function campaigning() {
@@ -216,13 +206,6 @@ test('under manual delivery, a replay of deliveries says how to branch, and that
   raft.seek(4);
   cluster.fork();
   expect(delivers()).toBe(false);
-});
-
-test('a program that implements the console of 0.1.12, which has no stepBack, still compiles', async () => {
-  const { raft } = await elected();
-  const released: Omit<RaftConsole, 'stepBack'> = raft;
-  const own: RaftConsole = { ...released, leader: () => 7 };
-  expect([own.leader(), own.servers()]).toEqual([7, raft.servers()]);
 });
 
 test('servers() tells voters, learners, spares and removed servers apart', async () => {

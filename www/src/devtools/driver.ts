@@ -7,7 +7,7 @@ import { spareToAdd } from '../engine/waiting/submit.js';
 import type { Action, ActOutcome, Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
 import type { StagingMove } from '../model/staging-move.js';
-import { nextChange, type Stops } from '../moves/next-change/changes.js';
+import { nextChange } from '../moves/next-change/changes.js';
 import { stageMove } from '../moves/staging/staging.js';
 import type { Breakpoints } from '../state/breakpoints.js';
 import { stepToChange } from '../state/moves/next-change.js';
@@ -50,13 +50,13 @@ export class Driver {
     this.#change(() => this.#breakpoints.move(cluster, () => warnIfFailed(cluster, stageMove(cluster, move))));
   }
 
-  nextChange(stops: Stops): void {
+  nextChange(): void {
     const run = this.#cluster;
     const breakpoints = this.#breakpoints;
     const store = storeOf(this.#target);
     this.#target.pause();
-    if (store?.player) stepToChange({ store, run, player: store.player }, 1, stops);
-    else nextChange(run, stops, () => breakpoints.step(run) && !breakpoints.take() && !breakpoints.isInterrupted);
+    if (store?.player) stepToChange({ store, run, player: store.player }, 1);
+    else nextChange(run, () => breakpoints.step(run) && !breakpoints.take() && !breakpoints.isInterrupted);
     this.#target.refresh();
   }
 

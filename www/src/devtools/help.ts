@@ -6,10 +6,7 @@ type Entry = [example: string, description: string];
 /** An example and a description of every member, by task. */
 const GROUPS = {
   'Start here': {
-    nextChange: [
-      'raft.nextChange()',
-      "Step past heartbeats to the next change. { stops: 'sandbox' } stops where the button does.",
-    ],
+    nextChange: ['raft.nextChange()', 'Step past heartbeats to the next change.'],
     elect: ['raft.elect(2)', 'Make a server leader, by a transfer or an election.'],
     write: ["raft.write('x', '1')", 'Write as the client "console".'],
     crash: ["raft.crash('leader')", "Crash a server. A server is always 2, 'S2' or 'leader'."],

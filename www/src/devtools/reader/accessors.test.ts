@@ -122,13 +122,13 @@ test("raft.node() has a leader's followers while it sends to them", async () => 
 });
 
 test.for(['send_entries', 'send_append', 'send_snapshot_if_needed'])(
-  '`peer`, `progress` and `self.state.progress` are readable at every line of %s',
+  '`peer`, `progress` and `self.leadership.progress` are readable at every line of %s',
   async (method) => {
     using cluster = await withEntries(6);
     cluster.propose(1, 'x=2');
-    const lists = '[progress, self.state.progress, self.leadership.progress]';
+    const lists = '[progress, self.leadership.progress]';
     const lines = await evaluateIn(cluster, method, `[peer.id, ...${lists}.map((it) => it[1].match_index)].join()`);
-    expect([...new Set(lines)]).toEqual(['2,6,6,6', '3,6,6,6']);
+    expect([...new Set(lines)]).toEqual(['2,6,6', '3,6,6']);
   },
 );
 

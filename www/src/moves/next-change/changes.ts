@@ -1,7 +1,6 @@
 // Finds the steps at which Next change and Previous change stop. Heartbeats and other routine steps lie between them.
 //
-// There are three sets of stops: `basic` and `sandbox`, which `raft.nextChange()` keeps as released, and `page` for the site's
-// buttons. The buttons add no empty steps to a settled run: unless the state promises a change, they search a copy first.
+// The site's buttons add no empty steps to a settled run: unless the state promises a change, they search a copy first.
 
 import type { Cluster } from '../../engine/cluster.js';
 import { type Frame, type FrameMessage, MESSAGE_KIND, ROLE } from '../../engine/frame.js';
@@ -11,13 +10,6 @@ import { eventsOfStep, isVisibleStep, stateAt } from '../../model/events/step-ev
 import type { Action, EventView } from '../../model/index.js';
 import { IgnoredCampaigns, isOutside } from './removed-campaigns.js';
 import { reaches, snapshotStageOf } from './snapshot-stages.js';
-
-/**
- * `basic` are the stops of `raft.nextChange()`, which must stay as released. `sandbox` adds the stages of a snapshot and a
- * learner that has caught up, and leaves out a removed server's ignored campaigns. It is released too. `page` is for the
- * site's buttons and keys, and adds a request that fails or times out.
- */
-export type Stops = 'basic' | 'sandbox' | 'page';
 
 /** A search gives up after this many of the longest election timeouts, or after this many steps. */
 const MAX_TIMEOUTS = 2;
@@ -38,6 +30,7 @@ const KINDS: readonly EventView['kind'][] = [
   'entriesTruncated',
   'commitAdvanced',
   'snapshotInstalled',
+  'caughtUp',
   'returned',
   'crashed',
   'restarted',
@@ -55,18 +48,17 @@ const FAULTS: readonly Action['type'][] = ['partition', 'cut', 'heal', 'pause', 
  */
 export function nextChange(
   cluster: Cluster,
-  stops: Stops = 'basic',
   step = (): boolean => cluster.step(),
   limitMs = MAX_TIMEOUTS * longestTimeoutMs(cluster),
 ): 'changed' | 'stopped' | 'gaveUp' {
   const { timeMs, endTimeMs } = cluster.frame().header;
   const deadlineMs = Math.max(timeMs, endTimeMs) + limitMs;
   const lines = cluster.experiment.script?.length ?? 0;
-  let extraSteps = stops === 'basic' ? 0 : MAX_EXTRA_STEPS;
+  let extraSteps = MAX_EXTRA_STEPS;
   for (let steps = 1; ; steps++) {
     const since = cluster.frame().header.events;
     if (!step()) return 'stopped';
-    if (lastChange(cluster, stops, since, cluster.frame().header.events)) return 'changed';
+    if (lastChange(cluster, since, cluster.frame().header.events)) return 'changed';
     const isOver =
       steps >= MAX_STEPS || (cluster.frame().header.timeMs >= deadlineMs && cluster.linesCarriedOut() >= lines);
     if (isOver && (extraSteps-- === 0 || showsMembers(cluster))) return 'gaveUp';
@@ -83,19 +75,23 @@ function showsMembers(run: Run): boolean {
 }
 
 /** The step of the last change before the current step, or 0 if there is none. It does not move the run. */
-export function findPreviousChange(run: Run, stops: Stops = 'basic'): number {
+export function findPreviousChange(run: Run): number {
   const { step } = run.frame().header;
-  return step === 0 ? 0 : (lastChange(run, stops, 0, run.at(step - 1).frame().header.events)?.step ?? 0);
+  return step === 0 ? 0 : (lastChange(run, 0, run.at(step - 1).frame().header.events)?.step ?? 0);
 }
 
 /** The last change among the events from `since` up to, but not including, `until`. */
-export function lastChange(run: Run, stops: Stops, since: number, until: number): EventView | undefined {
-  const [kinds, isStop] =
-    stops === 'basic' ? [KINDS, isChange] : [sandboxKinds(run), sandboxTest(new IgnoredCampaigns(run))];
+export function lastChange(run: Run, since: number, until: number): EventView | undefined {
+  const kinds = kindsToSearch(run);
+  const ignored = new IgnoredCampaigns(run);
+  const isStop = (event: EventView): boolean =>
+    SNAPSHOT_KINDS.includes(event.kind)
+      ? snapshotStageOf(run, event) !== undefined
+      : !ignored.includes(event) && isChange(run, event);
   // The change is usually near, but may lie behind thousands of deliveries, so the batches grow.
   for (let [end, limit] = [until, 1]; ; limit = Math.min(2 * limit, MAX_BATCH)) {
     const events = run.lastEvents({ since, until: end, kinds, limit });
-    const change = events.find((event) => (stops === 'page' && isFailure(event)) || isStop(run, event));
+    const change = events.find(isStop);
     const oldest = events.at(-1);
     if (change || !oldest) return change;
     end = oldest.id;
@@ -103,21 +99,10 @@ export function lastChange(run: Run, stops: Stops, since: number, until: number)
 }
 
 /** Deliveries are many, so they are searched only if there is a snapshot. */
-function sandboxKinds(run: Run): typeof KINDS {
+function kindsToSearch(run: Run): typeof KINDS {
   const hasSnapshot = run.frame().servers.some(({ lastIncludedIndex }) => lastIncludedIndex > 0);
-  return [...KINDS, 'caughtUp', ...(hasSnapshot ? SNAPSHOT_KINDS : [])];
+  return hasSnapshot ? [...KINDS, ...SNAPSHOT_KINDS] : KINDS;
 }
-
-function sandboxTest(ignored: IgnoredCampaigns): typeof isChange {
-  return (run, event) =>
-    SNAPSHOT_KINDS.includes(event.kind)
-      ? snapshotStageOf(run, event) !== undefined
-      : !ignored.includes(event) && isChange(run, event);
-}
-
-/** A write that fails or times out may change no log. */
-const isFailure = ({ kind, data }: EventView): boolean =>
-  kind === 'returned' && data.client !== null && data.outcome !== 'ok';
 
 /** Of a broadcast, only the last arrival is a change. */
 function isChange(run: Run, { kind, data, server, step }: EventView): boolean {
@@ -139,8 +124,8 @@ function isChange(run: Run, { kind, data, server, step }: EventView): boolean {
     case 'commitAdvanced':
       return isLeaderAt(step) || isLastToCommit(stateAt(run, step).frame(), server ?? 0, data.to);
     case 'returned':
-      // A write is answered when it is committed, but a read changes no log.
-      return data.client !== null && data.ask === 'get';
+      // A successful write is answered when it is committed. A read, or a write that fails or times out, may change no log.
+      return data.client !== null && (data.ask === 'get' || data.outcome !== 'ok');
     case 'acted':
       return FAULTS.includes(data.type);
     default:

@@ -5,7 +5,7 @@ import { findPreviousChange, nextChange } from './changes.js';
 import { expectsChange, findQuietPeriod, lookAheadMs } from './look-ahead.js';
 
 const crash = (server: number): Action => ({ type: 'crash', server });
-const next = (run: Cluster) => nextChange(run, 'page', undefined, lookAheadMs(run));
+const next = (run: Cluster) => nextChange(run, undefined, lookAheadMs(run));
 
 test.each<[string, Action[]]>([
   ['writes and reads', [WRITE, { type: 'clientRead', client: 'A', key: 'x' }]],
@@ -36,7 +36,7 @@ test('the ignored campaigns of a removed server are no change', async () => {
   expect(await findQuietPeriod(run)).toMatchObject({ hasIgnored: true });
 });
 
-test('a write that times out is a stop for the page only, also with short election timeouts', async () => {
+test('a write that times out is a stop, also with short election timeouts', async () => {
   const rules = { checkQuorum: false };
   using run = await Cluster.create({ servers: 3, seed: 1, rules, options: { electionTimeoutMs: [110, 130] } });
   run.timeout(1);
@@ -46,6 +46,5 @@ test('a write that times out is a stop for the page only, also with short electi
   expect(run.history()).toMatchObject([{ outcome: 'unknown' }]);
   const { step } = run.frame().header;
   run.step();
-  expect(findPreviousChange(run, 'page')).toBe(step);
-  expect(findPreviousChange(run, 'sandbox')).toBeLessThan(step);
+  expect(findPreviousChange(run)).toBe(step);
 });

@@ -68,7 +68,7 @@ export async function findQuietPeriod(run: Cluster): Promise<QuietPeriod | null>
     copy.switchBranch(branch, step);
     copy.advanceTo(timeMs + lookAheadMs(copy), { maxSteps: MAX_STEPS });
     const { header } = copy.frame();
-    if (lastChange(copy, 'page', since, header.events)) return null;
+    if (lastChange(copy, since, header.events)) return null;
     return {
       ms: Math.round(header.timeMs - timeMs),
       hasIgnored: copy.lastEvents({ since, kinds: CAMPAIGNS }).length > 0,

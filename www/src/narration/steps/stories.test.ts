@@ -9,7 +9,7 @@ import { zh } from '../../i18n/zh/index.js';
 import type { Preset } from '../../model/cluster/presets.js';
 import { eventsOfStep, isVisibleStep } from '../../model/events/step-events.js';
 import { leaderOf } from '../../model/index.js';
-import { findPreviousChange, nextChange, type Stops } from '../../moves/next-change/changes.js';
+import { findPreviousChange, nextChange } from '../../moves/next-change/changes.js';
 import { newsFinder } from '../../moves/next-change/removed-campaigns.js';
 import { describeStep } from './describe-step.js';
 
@@ -45,10 +45,10 @@ function sentence(run: Cluster): string {
 }
 
 /** Presses Next change until it gives up, and checks that Previous change finds the same stops. */
-function story(run: Cluster, stops: Stops = 'sandbox', limit = 40): string[] {
+function story(run: Cluster, limit = 40): string[] {
   const [sentences, steps]: [string[], number[]] = [[], []];
-  while (steps.length < limit && nextChange(run, stops) === 'changed') {
-    if (steps.length > 0) expect(findPreviousChange(run, stops)).toBe(steps.at(-1));
+  while (steps.length < limit && nextChange(run) === 'changed') {
+    if (steps.length > 0) expect(findPreviousChange(run)).toBe(steps.at(-1));
     steps.push(stepOf(run));
     sentences.push(sentence(run));
   }
@@ -76,21 +76,18 @@ test('a snapshot is taken, needed, sent and installed', async () => {
   const taken = stepOf(run);
   expect(sentence(run)).toBe('S2 takes a snapshot, which replaces entries 1–3.');
   run.advance(100);
-  expect(findPreviousChange(run, 'sandbox')).toBe(taken);
+  expect(findPreviousChange(run)).toBe(taken);
   run.restart(4);
-  const restarted = stepOf(run);
   expect(story(run)).toEqual([
     'S4 rejects S2’s heartbeat: it needs entry 2, which S2 has compacted into a snapshot.',
     SENDS,
     'S4 installs S2’s snapshot, which replaces entries 1–3.',
   ]);
-  run.seek(restarted);
-  expect(story(run, 'basic')).toEqual([expect.stringContaining('S4 installs')]);
 });
 
 test('a snapshot whose first chunk was lost has a stop when it is sent again', async () => {
   const run = await start([{ type: 'crash', server: 4 }, ...WRITES, SNAPSHOT, { type: 'restart', server: 4 }]);
-  story(run, 'sandbox', 1);
+  story(run, 1);
   run.crash(4);
   expect(about(/snapshot/, story(run))).toEqual(['S2 has to send its snapshot to S4, which it cannot reach.']);
   run.restart(4);
@@ -138,25 +135,21 @@ test.each(['paper', 'production'] as const)(
       expect.stringContaining('vote request'),
     ]);
     const findNews = newsFinder(['becomePreCandidate', 'becomeCandidate']);
-    const [previous, news] = [findPreviousChange(run, 'sandbox'), findNews(run)];
+    const [previous, news] = [findPreviousChange(run), findNews(run)];
     for (let i = 0; i < 10; i++) {
-      expect(nextChange(run, 'sandbox')).toBe('gaveUp');
+      expect(nextChange(run)).toBe('gaveUp');
       expect(sentence(run)).not.toContain(`S${server}`);
       expect(findNews(run)).toEqual(news);
     }
-    expect(findPreviousChange(run, 'sandbox')).toBe(previous);
-    expect(nextChange(run)).toBe('changed');
+    expect(findPreviousChange(run)).toBe(previous);
   },
 );
 
 test('without vote stickiness, every campaign of a removed server has its stops', async () => {
   const run = await start([{ type: 'setRule', rule: 'voteStickiness', on: false }, REMOVE]);
-  const from = stepOf(run);
   const told = story(run);
   expect(about(/^S3 does not know/, told).length).toBeGreaterThan(1);
   expect(about(/steps down/, told)).not.toEqual([]);
-  run.seek(from);
-  expect(story(run, 'basic')).toEqual(told);
 });
 
 test('without a leader, the campaigns of a removed server have stops again', async () => {
@@ -164,41 +157,37 @@ test('without a leader, the campaigns of a removed server have stops again', asy
   expect(about(/^S3 does not know/, story(run)).length).toBeGreaterThan(1);
 });
 
-test('in an idle cluster, only the basic search ends on a spare’s timer', async () => {
+test('in an idle cluster, the search does not end on a spare’s timer', async () => {
   const run = await start();
-  const endsVisibly = (stops: Stops) =>
-    Array.from({ length: 40 }, () => {
-      // Otherwise every search would end at the same point between two heartbeats.
-      run.advance(23);
-      return nextChange(run, stops) === 'gaveUp' && isVisibleStep(run, stepOf(run));
-    });
-  expect(endsVisibly('sandbox')).not.toContain(false);
-  expect(endsVisibly('basic')).toContain(false);
+  const endsVisibly = Array.from({ length: 40 }, () => {
+    // Otherwise every search would end at the same point between two heartbeats.
+    run.advance(23);
+    return nextChange(run) === 'gaveUp' && isVisibleStep(run, stepOf(run));
+  });
+  expect(endsVisibly).not.toContain(false);
 });
 
-test('the console has the stops of the Sandbox as an option', async () => {
+test('the console has the stops of the Sandbox, and refuses a choice of others', async () => {
   const info = vi.spyOn(console, 'info').mockImplementation(() => {});
   onTestFinished(() => info.mockRestore());
   const run = await start([{ type: 'crash', server: 4 }, ...WRITES, SNAPSHOT, { type: 'restart', server: 4 }]);
   const [raft, from] = [attach(run), stepOf(run)];
-  expect(() => raft.nextChange({ stops: 'all' } as never)).toThrow(RaftError);
+  const call = (argument: unknown) => Reflect.apply(raft.nextChange, raft, [argument]);
+  expect(() => call({ stops: 'sandbox' })).toThrow(RaftError);
   expect(stepOf(run)).toBe(from);
-  raft.nextChange({ stops: 'sandbox' });
-  expect(sentence(run)).toContain('it needs entry 2');
-  const callbackArguments = [0, true, null, 'done', [], { ok: true }, new Event('click'), new Response()];
-  for (const basic of [undefined, { stops: 'basic' }, ...callbackArguments]) {
+  for (const callbackArgument of [undefined, 0, true, null, 'done', [], { ok: true }, new Event('click')]) {
     run.seek(from);
-    raft.nextChange(basic as never);
-    expect(sentence(run)).toContain('S4 installs');
+    call(callbackArgument);
+    expect(sentence(run)).toContain('it needs entry 2');
   }
 });
 
 test('Previous change passes many ignored campaigns without reading the state at each', async () => {
   const run = await start([{ type: 'changeMembership', voters: [1, 2, 3] }, 100, SNAPSHOT, 1_000]);
-  const previous = findPreviousChange(run, 'sandbox');
+  const previous = findPreviousChange(run);
   run.advance(5_000);
   const at = vi.spyOn(run, 'at');
-  expect(findPreviousChange(run, 'sandbox')).toBe(previous);
+  expect(findPreviousChange(run)).toBe(previous);
   expect(at.mock.calls.length).toBeLessThan(50);
 });
 
@@ -220,14 +209,14 @@ test('the last vote of a tie says that the vote is split, and an election that i
   run.deliverAll({ from: 1, to: 4 });
   expect(sentence(run)).not.toContain('split');
   run.deliverAll({ from: 3, to: 5 });
-  const [tie, ...later] = story(run, 'page');
+  const [tie, ...later] = story(run);
   expect(tie).toContain('The vote is split 2–2.');
   expect(later.join()).not.toContain('split');
 });
 
 test('a write that fails because its entry is replaced is told', async () => {
   const run = await start([PARTITION, { ...WRITE, server: 2 }, 800, { type: 'heal' }]);
-  const told = story(run, 'page');
+  const told = story(run);
   expect(run.history()).toMatchObject([{ outcome: 'fail' }]);
   expect(told.join('\n')).toMatch(/^S2 replaces its log .* Client A is told that its write to x was rejected/m);
 });
