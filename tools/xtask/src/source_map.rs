@@ -24,8 +24,16 @@ const OTHER: (&str, &str) = (
 );
 
 /// Containers and getters, which hold no rule of Raft. They are on the ignore list, so that Step into passes them.
-const HELPERS: [&str; 8] =
-    ["entry.rs", "node/view.rs", "payload.rs", "ready.rs", "revision.rs", "rules.rs", "shared_vec.rs", "types.rs"];
+const HELPERS: [&str; 8] = [
+    "entry.rs",
+    "node/replay/revision.rs",
+    "node/view.rs",
+    "payload.rs",
+    "ready.rs",
+    "rules.rs",
+    "shared_vec.rs",
+    "types.rs",
+];
 
 /// From an address on: a file and a line (from 1), or code without source.
 pub(crate) type Lines = BTreeMap<u64, Option<(String, u64)>>;

@@ -1,12 +1,12 @@
-//! What only revisions 1 and 2 do, to replay their runs. To learn the protocol, skip this file.
+//! The functions that only earlier revisions call.
 
 use crate::progress::Outgoing;
-use crate::{Event, LogIndex, Node, ProgressState};
+use crate::{Event, LogIndex, Node, ProgressState, StepDownCause};
 
-/// These revisions treat a missing reply as a loss.
+/// Revisions 1 and 2 treat a missing reply as a loss.
 impl Node {
     /// Sends a heartbeat, or makes `replicate` send again what has had no reply.
-    pub(super) fn resend_or_send_heartbeat(&mut self, peer_position: usize) {
+    pub(crate) fn resend_or_send_heartbeat(&mut self, peer_position: usize) {
         let peer = &mut self.leadership.progress[peer_position];
         let follower = peer.id;
         match peer.state {
@@ -47,29 +47,41 @@ impl Node {
 impl Outgoing {
     /// Whether a follower that asks for the bytes from `next` on has lost chunks. Before a timeout, its reply may just
     /// be old.
-    pub(super) const fn is_lost_after_timeout(&self, next: usize) -> bool {
+    pub(crate) const fn is_lost_after_timeout(&self, next: usize) -> bool {
         next < self.offset && self.stalled
     }
 }
 
-/// These revisions limit the uncommitted entries instead of the whole backlog. In later ones the count is `None`.
+/// Revisions 1 and 2 limit the uncommitted entries instead of the whole backlog. In later ones the count is `None`.
 impl Node {
-    pub(super) fn init_uncommitted_bytes(&mut self) {
+    pub(crate) fn uncommitted_bytes(&self) -> usize {
+        self.leadership.uncommitted_bytes.unwrap_or_default()
+    }
+
+    pub(crate) fn init_uncommitted_bytes(&mut self) {
         let uncommitted = self.log.iter_from(self.commit_index.next());
         self.leadership.uncommitted_bytes = Some(uncommitted.map(|(_, entry)| entry.size()).sum());
     }
 
-    pub(super) fn grow_uncommitted_bytes(&mut self, size: usize) {
+    pub(crate) fn grow_uncommitted_bytes(&mut self, size: usize) {
         if let Some(bytes) = &mut self.leadership.uncommitted_bytes {
             *bytes += size;
         }
     }
 
     /// Subtracts the committed entries after `from`.
-    pub(super) fn shrink_uncommitted_bytes(&mut self, from: LogIndex) {
+    pub(crate) fn shrink_uncommitted_bytes(&mut self, from: LogIndex) {
         if let Some(bytes) = &mut self.leadership.uncommitted_bytes {
             let committed = self.log.iter_from(from.next()).take_while(|(index, _)| *index <= self.commit_index);
             *bytes = bytes.saturating_sub(committed.map(|(_, entry)| entry.size()).sum());
         }
+    }
+}
+
+/// Revision 3 ignores entries after a handover.
+impl Node {
+    /// Whether this server handed over because of its disk, and that disk has not even stored the successor's term.
+    pub(crate) fn is_disk_still_stalled(&self) -> bool {
+        self.step_down_cause == Some(StepDownCause::SlowDisk) && self.durability.is_storing_hard_state()
     }
 }
