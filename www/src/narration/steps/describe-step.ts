@@ -11,7 +11,7 @@ import { stagingMoves } from '../../moves/staging/recorded.js';
 import { languageIn } from '../../util/language.js';
 import { describeStaging } from '../staging/describe.js';
 import { describePrompt, describeSetting } from './actions.js';
-import { describeElection, describeNewTerm, describeTie } from './elections.js';
+import { describeBrokenPromise, describeElection, describeNewTerm, describeTie } from './elections.js';
 import { describeFault } from './faults.js';
 import { describeMembership, describeMembershipStage } from './membership.js';
 import { joinSentences, type Phrase, say } from './phrases.js';
@@ -108,7 +108,7 @@ function describeServer(step: Step): Phrase | undefined {
     if (!sentence) continue;
     return describe === describeRequest
       ? sentence
-      : joinSentences(sentence, describeFailure(step) ?? describeTie(step));
+      : joinSentences(sentence, describeBrokenPromise(step) ?? describeFailure(step) ?? describeTie(step));
   }
   return undefined;
 }

@@ -1,6 +1,7 @@
 // Sentences about timeouts, votes and changes of role.
 
 import type { VoteDenial } from '../../engine/catalog/types.js';
+import { exactMs } from '../../engine/wording/notation.js';
 import { hasBit } from '../../model/cluster/configurations.js';
 import { isSpare } from '../../model/index.js';
 import { isCandidate } from '../../model/reach/connectivity.js';
@@ -47,6 +48,18 @@ function campaign(step: Step): Phrase | undefined {
   return say(
     `${me} times out, and asks whether it could win term ${next} (a pre-vote).`,
     `${me} 选举超时，先发起预投票，试探能否赢得任期 ${next}。`,
+  );
+}
+
+/** For a forced timeout that starts an election while a leader's lease may rely on the server (dissertation §6.4.1). */
+export function describeBrokenPromise(step: Step): Phrase | undefined {
+  if (step.find('acted')?.type !== 'timeout' || !isCandidate(step.server)) return undefined;
+  const leftMs = step.readPromiseLeftMs();
+  if (leftMs === 0) return undefined;
+  const left = exactMs(leftMs);
+  return say(
+    `Its promise not to vote lasts ${left} longer, so this election can make a lease read stale.`,
+    `它本已承诺在接下来的 ${left} 内不投票，提前发起选举可能让租约读返回过期数据。`,
   );
 }
 

@@ -2,7 +2,7 @@
 
 import type { EventData, MessageData } from '../../engine/catalog/types.js';
 import { ROLE } from '../../engine/frame.js';
-import type { Run, RunState } from '../../engine/run.js';
+import { can, type Run, type RunState } from '../../engine/run.js';
 import type { Strings } from '../../i18n/index.js';
 import { countVoters, isRuleOn } from '../../model/cluster/majority.js';
 import { eventsOfStep, isBookkeeping, stateAt } from '../../model/events/step-events.js';
@@ -39,10 +39,12 @@ export class Step {
   readonly after: RunState;
   readonly t: StepStrings;
   readonly #run: Run;
+  readonly #number: number;
 
   constructor(run: Run, number: number, t: StepStrings) {
     this.t = t;
     this.#run = run;
+    this.#number = number;
     this.events = eventsOfStep(run, number).filter((event) => !isBookkeeping(event));
     this.message = this.find('delivered');
     this.sent = this.all('sent');
@@ -97,6 +99,11 @@ export class Step {
   /** It moves the cursor of `Run.at`, but leaves it at this step. */
   readSnapshotStages(): SnapshotStage[] {
     return this.events.flatMap((event) => snapshotStageOf(this.#run, event) ?? []);
+  }
+
+  /** How much longer a leader's lease may rely on the acting server. Only a run with an engine knows; for others it is 0. */
+  readPromiseLeftMs(): number {
+    return can(this.#run, 'cluster') ? this.#run.at(this.#number).promiseLeftMs(this.id) : 0;
   }
 
   isOn(rule: string): boolean {

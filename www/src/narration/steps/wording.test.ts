@@ -5,7 +5,7 @@ import { randomSandboxAction } from '../../../testing/random-actions.js';
 import { testSample } from '../../../testing/sample.js';
 import { PARTITION, type SandboxLine, sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
 import { Random } from '../../course/exercises/random.js';
-import { type Cluster, RaftError } from '../../engine.js';
+import { Cluster, type ClusterConfig, RaftError } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
 import { eventsOfStep } from '../../model/events/step-events.js';
@@ -96,6 +96,28 @@ test('only the reply to a heartbeat is called that', async () => {
   expect(allSentences(idle)).not.toContain('nothing new');
   using run = await sandboxAfter([WRITE, { type: 'duplicate', message: { from: 2, to: 1, pick: 'newest' } }, 60]);
   expect(allSentences(run)).toContain('S2 gets S1’s reply, and learns nothing new about its log.');
+});
+
+test('a forced timeout says so if it breaks the promise behind a lease', async () => {
+  const forced = async (options: NonNullable<ClusterConfig['options']>): Promise<string[]> => {
+    using run = await Cluster.create({ servers: 3, seed: 1, options, network: { latencyMs: [1, 1] } });
+    run.timeout(1);
+    run.advance(20);
+    // A restarted server keeps the promise that it may have made, from this moment.
+    run.crash(1);
+    run.restart(1);
+    run.advance(50);
+    run.act({ type: 'timeout', server: 1 });
+    const { step } = run.frame().header;
+    run.advance(0.5);
+    return sentences(run, step);
+  };
+  const [english, chinese] = await forced({ leaseDriftPermille: 10 });
+  expect(english).toMatch(
+    /^S1 times out.* Its promise not to vote lasts 100 ms longer, so this election can make a lease read stale\.$/,
+  );
+  expect(chinese).toContain('在接下来的 100 ms 内不投票');
+  expect((await forced({}))[0]).not.toContain('promise');
 });
 
 test('a missing key and a conflict in Chinese', async () => {
