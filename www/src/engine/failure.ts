@@ -28,12 +28,6 @@ export const withServerNames = (message: string, names: readonly string[] = []):
     return name === undefined ? whole : command + (command && /^leader$| /i.test(name) ? `"${name}"` : name);
   });
 
-/** Programs depend on `reason`, so a more exact message keeps the released one. Translations use `args.template`. */
-export const withReason = (
-  reason: string,
-  { code, message, details, reason: template = reason, args }: RaftError,
-): RaftError => new RaftError(code, message, details, { reason, args: { ...args, template } });
-
 /** Adds advice to the message of an error that has this reason. Anything else is returned as it is. */
 export const withHint = (error: unknown, reason: string, hint: string): unknown =>
   error instanceof RaftError && error.reason === reason

@@ -8,8 +8,7 @@ import { chineseRefusal } from './refusals.js';
 /** An error in Chinese, made from its data. Only an error without a reason shows its English message. */
 export function chineseError({ code, message, details, reason = '', args = {} }: Failure): string {
   const { path = '', line, wanted, got, reason: refusal, suggestion = args.suggestion } = Object(details);
-  // A more exact template has its own advice.
-  const hint = (name: string) => (suggestion && !args.template ? `；是否想写 ${name}？` : '');
+  const hint = (name: string) => (suggestion ? `；是否想写 ${name}？` : '');
   if (wanted) {
     const said = (WANTED[(wanted as Wanted).type] as (wanted: Wanted) => string)(wanted);
     const instead = got === undefined || wanted.type === 'leftOut' ? '' : `，而不是 ${got}`;
@@ -22,7 +21,7 @@ export function chineseError({ code, message, details, reason = '', args = {} }:
   const said =
     reason === 'requestRefused' && refusal
       ? `S${args.server}：${chineseRefusal(refusal)}${args.call ? `；请先调用 ${args.call}` : ''}`
-      : fill(REASONS[(args.template ?? reason) as keyof typeof REASONS], (name) =>
+      : fill(REASONS[reason as keyof typeof REASONS], (name) =>
           name === 'known' ? args.known?.replaceAll(', ', '、') : args[name],
         );
   const isOfElection = reason === 'cannotWin' || reason === 'nobodyWins';

@@ -1,7 +1,6 @@
 // The attribute and option line `allow`: the moves that a user can make in a figure.
 
 import { errorsOf } from '../../engine/error.js';
-import { withReason } from '../../engine/failure.js';
 import { closestName } from '../../engine/spelling.js';
 
 export const ALLOW_WORDS = ['crash', 'write', 'read', 'partition', 'snapshot', 'buttons'] as const;
@@ -71,9 +70,7 @@ export function checkAllow(attribute: (name: string) => string | null | undefine
   const details = { option: 'allow' };
   // A `button` line implies this value, so its author may never have written `allow`.
   const refusal = (why: 'WithCompare' | 'WithControls' | 'NeedsView', args = {}) =>
-    value === 'buttons'
-      ? withReason(`allow${why}`, allowError(`button${why}`, args as never, details))
-      : allowError(`allow${why}`, args as never, details);
+    allowError(`${value === 'buttons' ? 'button' : 'allow'}${why}`, args as never, details);
   if (read('compare') !== undefined) throw refusal('WithCompare');
   const option =
     (read('challenge') !== undefined && 'challenge') ||

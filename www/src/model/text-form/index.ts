@@ -6,7 +6,7 @@ import type { Scenario } from '../../engine.js';
 import { joinedTerms } from './advice/warnings.js';
 import { type Compiled, Compiler } from './compiler/compile.js';
 import { FIRST_VERSION } from './compiler/versions.js';
-import { inLine, reworded } from './parser/line.js';
+import { inLine } from './parser/line.js';
 import { textError } from './reasons.js';
 import type { IgnoredGroups, Script } from './script.js';
 
@@ -27,7 +27,7 @@ export async function compileText(script: Script): Promise<Compiled> {
     const joined = joinedTerms(script.statements);
     if (joined && error instanceof RaftError && error.reason?.match(/^logs(?!TooLarge)/)) {
       const { line, word, meant } = joined;
-      throw reworded(error, inLine(line, textError('logsRunTogether', { word, meant }), word));
+      throw inLine(line, textError('logsRunTogether', { word, meant }), word);
     }
     if (!names || !(error instanceof RaftError)) throw error;
     const details = { ...Object(error.details), names };

@@ -3,7 +3,7 @@
 import type { RaftError } from '../../engine/error.js';
 import { MAX_SERVERS } from '../../engine.js';
 import { isServerName, MAX_NAME_LENGTH } from '../figure/display.js';
-import { type Line, normalName, reworded, type Server } from './parser/line.js';
+import { type Line, normalName, type Server } from './parser/line.js';
 import type { Settings } from './script.js';
 
 /** Words that can stand where a server does. */
@@ -38,20 +38,14 @@ function newName(line: Line, names: readonly string[]): string {
   const lower = word.toLowerCase();
   // `Node A` is the server A, as in every other line.
   const isPrefix = (lower === 'node' || lower === 'server') && line.next !== '';
-  if (isPrefix && /^\d+$/.test(line.next)) throw askForQuotes(badName(line, `${word} ${line.next}`), line);
+  if (isPrefix && /^\d+$/.test(line.next)) throw line.error('nameNeedsQuotes', { word: `${word} ${line.next}` });
   if (isPrefix) return newName(line, names);
   if (!isServerName(word)) throw badName(line, word);
-  if (lower === 'leader' && !isQuoted) throw askForQuotes(line.error('reservedName', { word, suggestion: 'L' }), line);
+  if (lower === 'leader' && !isQuoted) throw line.error('nameNeedsQuotes', { word });
   if (RESERVED.includes(lower)) throw line.error('reservedName', { word });
   if (names.some((name) => name.toLowerCase() === lower)) throw line.error('duplicateServerName', { word });
   if (names.length === MAX_SERVERS) throw line.error('tooManyNames', { max: MAX_SERVERS }, word);
   return word;
-}
-
-/** The message advises quotes. The suggestion stays for programs, and is a name that needs none. */
-function askForQuotes(error: RaftError, line: Line): RaftError {
-  const word = error.args?.word ?? '';
-  return reworded(error, line.error('nameNeedsQuotes', { word }));
 }
 
 function badName(line: Line, word: string): RaftError {

@@ -37,12 +37,12 @@ test.for<[string, string[][]]>([
 test.for<[string, number, string]>([
   [`elect S1 / note S1 ${'a'.repeat(49)} / > One.`, 2, 'noteTooLong'],
   [`${'note S1 a / '.repeat(5)}> One.`, 5, 'tooManyNotes'],
-  ['note S1 / > One.', 1, 'badNote'],
-  [`note ${'"'.repeat(1_000)} / > One.`, 1, 'badNote'],
-  ['elect S1 / note #1 whose? / > One.', 2, 'badNote'],
-  ['elect S1 / note S1 #1 the no-op / > One.', 2, 'badNote'],
-  ['note votes all / > One.', 1, 'badNote'],
-  ['note Zork there / > One.', 1, 'badHighlight'],
+  ['note S1 / > One.', 1, 'noteWithoutText'],
+  [`note ${'"'.repeat(1_000)} / > One.`, 1, 'noteWithoutText'],
+  ['elect S1 / note #1 whose? / > One.', 2, 'notForNote'],
+  ['elect S1 / note S1 #1 the no-op / > One.', 2, 'spaceInNoteTarget'],
+  ['note votes all / > One.', 1, 'noteNeedsKind'],
+  ['note Zork there / > One.', 1, 'notForNote'],
   ['servers 3 / note S9 there / > One.', 2, 'notInCluster'],
   ['elect S1 / note S1#2 later / > One.', 2, 'nothingToNote'],
   ['elect S1 / note InstallSnapshot none / > One.', 2, 'nothingToNote'],
@@ -58,17 +58,17 @@ const HEARTBEAT = 'servers 3 / elect S1 / write x = 1 / wait for heartbeat';
 const refusalOf = (text: string) => open(text).then(() => expect.unreachable(), failureOf);
 
 test.for<[story: string, note: string, reason: string, cause: string, meant: string]>([
-  [HEARTBEAT, 'note S2,S3 have a copy', 'badNote', 'has one target', 'note S2 have a copy'],
-  [HEARTBEAT, 'note S2#2、S3#2 副本', 'badHighlight', 'has one target', 'note S2#2 副本'],
-  [HEARTBEAT, 'note S2#1 #2 copies', 'badNote', 'has one target', 'note S2#1 copies'],
-  [HEARTBEAT, 'note S2 #2 a copy', 'badNote', 'no space', 'note S2#2 a copy'],
-  [HEARTBEAT, 'Note over S2: has a copy', 'badHighlight', 'without "over"', 'note S2 has a copy'],
-  [HEARTBEAT, 'Note over S2,S3: copies', 'badHighlight', 'without "over"', 'note S2 copies'],
-  [HEARTBEAT, 'Note right of leader: leads', 'badHighlight', 'without "right of"', 'note leader leads'],
-  ['servers "New York" Oslo', 'note on "New York" first', 'badHighlight', 'without "on"', 'note "New York" first'],
-  [HEARTBEAT, 'note heartbeat Still here', 'badHighlight', 'by its RPC', 'note AppendEntries Still here'],
-  [HEARTBEAT, 'note heartbeat:S1>S3 Hello', 'badHighlight', 'by its RPC', 'note AppendEntries:S1>S3 Hello'],
-  ['elect S1 nowait / wait for vote', 'note vote Yes', 'badNote', 'by its RPC', 'note RequestVoteReply Yes'],
+  [HEARTBEAT, 'note S2,S3 have a copy', 'noteWithTargets', 'has one target', 'note S2 have a copy'],
+  [HEARTBEAT, 'note S2#2、S3#2 副本', 'noteWithTargets', 'has one target', 'note S2#2 副本'],
+  [HEARTBEAT, 'note S2#1 #2 copies', 'noteWithTargets', 'has one target', 'note S2#1 copies'],
+  [HEARTBEAT, 'note S2 #2 a copy', 'spaceInNoteTarget', 'no space', 'note S2#2 a copy'],
+  [HEARTBEAT, 'Note over S2: has a copy', 'noteWithPlacement', 'without "over"', 'note S2 has a copy'],
+  [HEARTBEAT, 'Note over S2,S3: copies', 'noteWithPlacement', 'without "over"', 'note S2 copies'],
+  [HEARTBEAT, 'Note right of leader: leads', 'noteWithPlacement', 'without "right of"', 'note leader leads'],
+  ['servers "New York" Oslo', 'note on "New York" first', 'noteWithPlacement', 'without "on"', 'note "New York" first'],
+  [HEARTBEAT, 'note heartbeat Still here', 'noteNeedsKind', 'by its RPC', 'note AppendEntries Still here'],
+  [HEARTBEAT, 'note heartbeat:S1>S3 Hello', 'noteNeedsKind', 'by its RPC', 'note AppendEntries:S1>S3 Hello'],
+  ['elect S1 nowait / wait for vote', 'note vote Yes', 'noteNeedsKind', 'by its RPC', 'note RequestVoteReply Yes'],
 ])('%s / %s is refused with its cause, and with a line that works', async ([story, note, reason, cause, meant]) => {
   const failure = await refusalOf(`${story} / ${note} / > One.`);
   expect(failure).toMatchObject({ reason, message: expect.stringContaining(cause) });

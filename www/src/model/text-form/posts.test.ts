@@ -477,11 +477,15 @@ describe('errors', () => {
     expect(chineseError(error)).toMatch(new RegExp(`^第 ${line} 行：[^{}]+$`));
   });
 
-  test('a wait for a server that loses its election names the winner, and keeps its reason', async () => {
+  test('a wait for a server that loses its election names the winner', async () => {
     const error = await open('servers A B C; timeout B nowait; wait until C is leader').catch((thrown) => thrown);
     expect(error.message).toBe('line 3: C does not become leader here; B has won the election');
     expect(chineseError(error)).toBe('第 3 行：此时 C 不会成为 Leader，当选的是 B');
-    expect(error).toMatchObject({ reason: 'neverInRole', args: { server: '3', role: 'leader' }, details: { line: 3 } });
+    expect(error).toMatchObject({
+      reason: 'otherServerWins',
+      args: { server: '3', leader: '2' },
+      details: { line: 3 },
+    });
   });
 
   test('a Chinese message has the names of the servers', async () => {

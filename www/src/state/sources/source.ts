@@ -1,5 +1,4 @@
 import stripJsonComments from 'strip-json-comments';
-import { withReason } from '../../engine/failure.js';
 import { can, type Run } from '../../engine/run.js';
 import { Cluster, type ClusterConfig, MAX_SERVERS } from '../../engine.js';
 import { isPreset, PRESETS, SPARES } from '../../model/cluster/presets.js';
@@ -282,7 +281,7 @@ function parseJson(json: string): unknown {
   try {
     return parseJsonc(json);
   } catch (cause) {
-    if (json.trim() && !stripJsonComments(json).trim()) throw withReason('textNotJson', pageError('onlyComments', {}));
+    if (json.trim() && !stripJsonComments(json).trim()) throw pageError('onlyComments', {});
     throw pageError('textNotJson', { cause: cause instanceof Error ? cause.message : String(cause) });
   }
 }

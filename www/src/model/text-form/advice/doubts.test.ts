@@ -1,4 +1,4 @@
-// Doubtful texts keep their meaning and get a warning, and errors keep their released reasons. `; ` separates lines.
+// Doubtful texts keep their meaning and get a warning, and errors name their cause. `; ` separates lines.
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../../testing/open-cluster.js';
@@ -61,25 +61,30 @@ test.each([
 });
 
 test.each([
-  ['rule zzzzzz off', 'notARule', /the rules are .*pre-vote/, /可用的规则.*pre-vote/],
-  ['// elect S1', 'textNotJson', /every line is a comment/, /每一行都是注释/],
-  ['servers S1-S3; elect S2', 'notAName', /name each server: S1 S2 S3/, /逐个写出：S1 S2 S3/],
-  ['logs 112 | 11 | 1', 'logsUnelectable', /terms need spaces.*"1 1 2"/, /空格.*"1 1 2"/],
-  ['servers 3; elect S1; isolate S1; remove S2; add S4 as learner', 'cannotAdd', /first commit/, /要先提交/],
-  ['servers 3; elect S1; add S4 as learner; isolate S1; remove S2; add S4', 'cannotAdd', /previous/, /上一次/],
-  ['servers 3; elect S1; isolate S1; add S4 as voter', 'cannotAdd', /S4 first joins as a learner/, /S4 要先以 Learner/],
-  ['servers 3; elect S1; isolate S1; add S4 nowait', 'cannotAdd', /reaches no majority/, /多数派/],
-  ['servers 3; elect S1; crash S4; add S4', 'cannotAdd', /S4 cannot become a voter/, /S4.*追上/],
+  ['rule zzzzzz off', 'notAmongRules', /the rules are .*pre-vote/, /可用的规则.*pre-vote/],
+  ['// elect S1', 'onlyComments', /every line is a comment/, /每一行都是注释/],
+  ['servers S1-S3; elect S2', 'nameInRange', /name each server: S1 S2 S3/, /逐个写出：S1 S2 S3/],
+  ['logs 112 | 11 | 1', 'logsRunTogether', /terms need spaces.*"1 1 2"/, /空格.*"1 1 2"/],
+  ['servers 3; elect S1; isolate S1; remove S2; add S4 as learner', 'earlierChange', /first commit/, /要先提交/],
+  ['servers 3; elect S1; add S4 as learner; isolate S1; remove S2; add S4', 'earlierChange', /previous/, /上一次/],
+  [
+    'servers 3; elect S1; isolate S1; add S4 as voter',
+    'learnerUncommitted',
+    /S4 first joins as a learner/,
+    /S4 要先以 Learner/,
+  ],
+  ['servers 3; elect S1; isolate S1; add S4 nowait', 'learnerUncommitted', /reaches no majority/, /多数派/],
+  ['servers 3; elect S1; crash S4; add S4', 'learnerBehind', /S4 cannot become a voter/, /S4.*追上/],
   [
     'servers A B; elect A; add C as learner; isolate C; write x = 1; wait 4s; promote C',
-    'cannotChange',
+    'learnerBehind',
     /: C cannot/,
     /：C.*追上/,
   ],
-  ['servers 3; rule no-op off; elect S1; remove S2', 'cannotRemove', /its own term/, /当前任期/],
-  ['servers 3; elect S1; transfer S2 nowait; remove S3', 'cannotRemove', /transfer/, /移交/],
-  ['servers 5; elect S1; crash S4 S5; change S1 S4 S5', 'cannotChange', /old and the new/, /新旧/],
-  ['servers 1; elect S1; remove S1', 'cannotRemove', /no voter/, /至少/],
+  ['servers 3; rule no-op off; elect S1; remove S2', 'changeBeforeCommit', /its own term/, /当前任期/],
+  ['servers 3; elect S1; transfer S2 nowait; remove S3', 'changeInTransfer', /transfer/, /移交/],
+  ['servers 5; elect S1; crash S4 S5; change S1 S4 S5', 'changeUncommitted', /old and the new/, /新旧/],
+  ['servers 1; elect S1; remove S1', 'lastVoter', /no voter/, /至少/],
 ])('%s is refused as %s', async (text, reason, english, chinese) => {
   const failure = failureOf(await openCluster({ script: lines(text) }).catch((error) => error));
   expect(failure).toMatchObject({ reason, message: expect.stringMatching(english) });

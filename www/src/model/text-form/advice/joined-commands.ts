@@ -4,7 +4,7 @@ import type { RaftError } from '../../../engine/error.js';
 import { isAction } from '../outline.js';
 import { BUTTON_COMMANDS } from '../parser/buttons.js';
 import { readCommand } from '../parser/commands.js';
-import { Line, QUOTE, reworded } from '../parser/line.js';
+import { Line, QUOTE } from '../parser/line.js';
 import type { Script } from '../script.js';
 
 const ACTIONS = [...BUTTON_COMMANDS, 'elect', 'split-vote', 'append', 'drop', 'hold', 'deliver', 'rule'].join('|');
@@ -35,12 +35,10 @@ export function withSeparatorAdvice(
   } catch {
     return undefined;
   }
-  const { suggestion: _, ...args } = error.args ?? {};
   const { word } = Object(error.details);
-  const advice = isInButton
+  return isInButton
     ? line.error('joinedInButton', { meant: parts.join('; ') }, word)
     : line.error('joinedInScript', { second }, word);
-  return reworded({ reason: error.reason, args }, advice);
 }
 
 /** Where `add` or `change` takes a word of the text form for a new name. Quotes show that a name is meant. */

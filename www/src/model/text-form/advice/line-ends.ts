@@ -1,7 +1,7 @@
 // Recognises a text whose line ends have become spaces, as some HTML minifiers do in attributes.
 
 import { RaftError } from '../../../engine/error.js';
-import { inLine, reworded, TITLE } from '../parser/line.js';
+import { inLine, TITLE } from '../parser/line.js';
 import { textError } from '../reasons.js';
 
 /** How lines often begin, and prose rarely continues. */
@@ -41,8 +41,7 @@ export function withLineEndAdvice(error: unknown, text: string): unknown {
   const starts = lineStartsIn(text);
   const { word } = Object(error.details);
   if (starts.length < 2 && starts[0]?.split(' ')[0] !== (word ?? '')) return error;
-  const { suggestion: _, ...args } = error.args ?? {};
-  return reworded({ reason: error.reason, args }, lostLineEnds(word));
+  return lostLineEnds(word);
 }
 
 /** Throws if a text that is one comment seems to have had more lines. */

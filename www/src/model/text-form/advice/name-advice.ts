@@ -3,7 +3,7 @@
 import type { RaftError } from '../../../engine/error.js';
 import { MAX_SERVERS } from '../../../engine.js';
 import { isServerName } from '../../figure/display.js';
-import { inLine, type Line, QUOTE, quotedIfNeeded, reworded } from '../parser/line.js';
+import { inLine, type Line, QUOTE, quotedIfNeeded } from '../parser/line.js';
 import { textError } from '../reasons.js';
 import { rangesIn } from './ranges.js';
 
@@ -21,20 +21,19 @@ export function namesByCommas(line: Line): string | undefined {
   return isSplit && names.every(isServerName) ? `servers ${names.map(quotedIfNeeded).join(' ')}` : undefined;
 }
 
-/** The error with a message that names its cause, if that is such a list. A suggestion of one name would then mislead. */
+/** These errors already name the cause. */
+const EXACT_REASONS = ['nameNeedsQuotes', 'nameInRange'];
+
+/** An error that names the cause, if that is such a list. A suggestion of one name would then mislead. */
 export function withNameAdvice(error: RaftError, line: Line): RaftError {
-  const { word, template, suggestion: _, ...args } = error.args ?? {};
-  if (!word || template) return error;
-  const instead = (advice: RaftError, suggestion?: string) =>
-    reworded(
-      { reason: error.reason, args: { word, ...args, ...(suggestion && { suggestion }) } },
-      inLine(line.number, advice, word),
-    );
+  const word = error.args?.word;
+  if (!word || EXACT_REASONS.includes(error.reason ?? '')) return error;
+  const instead = (advice: RaftError) => inLine(line.number, advice, word);
   if (/^snapshot\b/i.test(line.text) && /^(every|after|interval|threshold)$/i.test(word))
     return instead(textError('needsJson', { word }));
   if (/^(partition|split|logs)\b/i.test(line.text) && word.includes('/')) {
     const code = line.text.slice(0, line.text.length - line.comment.length).trim();
-    return instead(textError('slashBetweenGroups', { meant: code.replace(/\s*[/／]+\s*/g, ' | ') }), '|');
+    return instead(textError('slashBetweenGroups', { meant: code.replace(/\s*[/／]+\s*/g, ' | ') }));
   }
   if (!LISTS.test(line.text)) return error;
   const meant = namesByCommas(line);

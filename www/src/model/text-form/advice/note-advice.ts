@@ -2,7 +2,7 @@
 
 import { RaftError } from '../../../engine/error.js';
 import { isPin, type Pin, parseHighlight } from '../../figure/highlight.js';
-import { inLine, type Line, NOTE, QUOTE, reworded } from '../parser/line.js';
+import { inLine, type Line, NOTE, QUOTE } from '../parser/line.js';
 import { textError } from '../reasons.js';
 
 /** Mermaid writes `Note over S2: …`. */
@@ -48,16 +48,14 @@ export function secondTargets(line: Line): string[] {
   ];
 }
 
-/** The same error, with the cause of a note's refused target and a line that works. `word` is that target. */
+/** An error with the cause of a note's refused target and a line that works. `word` is that target. */
 export function withNoteAdvice(error: unknown, word: string, text: string, names: readonly string[]): unknown {
   if (!(error instanceof RaftError) || !/^(badNote|badHighlight|noSuchHighlight)$/.test(error.reason ?? ''))
     return error;
   const { line, suggestion } = Object(error.details);
   const advice = correctedNote(word, text, names);
   if (!advice && suggestion && isTarget(suggestion, names)) return error;
-  // A highlight's suggestion may be a target that a note refuses.
-  const { suggestion: _, ...args } = error.args ?? {};
-  return reworded({ reason: error.reason, args }, inLine(line, advice ?? textError('notForNote', { word }), word));
+  return inLine(line, advice ?? textError('notForNote', { word }), word);
 }
 
 function correctedNote(word: string, text: string, names: readonly string[]): RaftError | undefined {

@@ -2,7 +2,6 @@
 
 import type { Cluster } from '../../../engine.js';
 import { quorumSize } from '../../cluster/majority.js';
-import { reworded } from '../parser/line.js';
 import { textError } from '../reasons.js';
 import type { Wait } from '../script.js';
 import { INSTANT_MS } from '../timing.js';
@@ -42,8 +41,8 @@ export async function waitForServer(
     throw draft.error(textError('nobodyInRole', { role: until === 'timeout' ? 'candidate' : until }));
   if (until === 'timeout' || until === 'vote')
     throw draft.error(textError(until === 'vote' ? 'neverVotes' : 'neverTimesOut', { server: id }));
-  const error = draft.error(textError('neverInRole', { server: id, role: until }));
-  throw leader ? reworded(error, draft.error(textError('otherServerWins', { server: id, leader }))) : error;
+  if (leader) throw draft.error(textError('otherServerWins', { server: id, leader }));
+  throw draft.error(textError('neverInRole', { server: id, role: until }));
 }
 
 /** A later term counts too, since a server can skip one. */

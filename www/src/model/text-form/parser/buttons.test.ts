@@ -56,7 +56,7 @@ test.each([
   ['button "A": crash S1; wait 5', 'notATime'],
   ['button "A": wait 61s', 'notATime'],
   ['button "A": wait 40s; heal; wait 40s', 'buttonWaitsTooLong'],
-  ['button "A": wait for commit', 'notInButton'],
+  ['button "A": wait for commit', 'waitInButton'],
   ['button "A": rule majority off', 'notInButton'],
   ['button "A": append "SET 5"', 'notInButton'],
   ['button "A": > Hello', 'notInButton'],
@@ -71,8 +71,8 @@ test.each([
   ['button " ": add S4', 'buttonWithoutLabel'],
   ['button "A: add S4', 'buttonWithoutLabel'],
   ['button "A":', 'incompleteLine'],
-  ['button "A": heal / compare pre-vote', 'allowWithCompare'],
-  ['button "A": heal / show logs', 'allowNeedsView'],
+  ['button "A": heal / compare pre-vote', 'buttonWithCompare'],
+  ['button "A": heal / show logs', 'buttonNeedsView'],
   ['button "A": heal / scenario figure-8', 'buttonWithScenario'],
 ])('%s is an error at its line', async (text, reason) => {
   await expect(record(lines(`servers 3 / ${text}`))).rejects.toMatchObject({ reason, details: { line: 2 } });

@@ -7,7 +7,7 @@ import { pageError } from '../../reasons.js';
 import type { ScriptDraft } from '../compiler/draft.js';
 import { leadership } from '../compiler/trial.js';
 import { textError } from '../reasons.js';
-import { inLine, Line, QUOTE, reworded } from './line.js';
+import { inLine, Line, QUOTE } from './line.js';
 
 /** The targets, checked against the cluster. A highlight never changes the run, so `leader` does not wait for an election. */
 export async function resolveHighlight(draft: ScriptDraft, written: string, names: string[]): Promise<string> {
@@ -23,8 +23,7 @@ export async function resolveHighlight(draft: ScriptDraft, written: string, name
     const failure = asTyped(failureOf(error), text, written);
     const word = names.find((name) => name.includes(' ') && partsLike([name]).test(written.replace(QUOTE, '')));
     if (!word) throw inLine(draft.line, failure, failure.args?.name);
-    const advice = inLine(draft.line, textError('nameNeedsQuotes', { word }), word);
-    throw reworded({ reason: failure.reason, args: { name: word } }, advice);
+    throw inLine(draft.line, textError('nameNeedsQuotes', { word }), word);
   }
   await draft.ids([...canonical.matchAll(/(?<!client:)\bS(\d+)/g)].map(([, id]) => Number(id)));
   return text;

@@ -1,6 +1,5 @@
 import { RULE_NAMES } from '../../../engine/catalog/names.js';
 import { type Arguments, type Failure, RaftError } from '../../../engine/error.js';
-import { withReason } from '../../../engine/failure.js';
 import { closestName } from '../../../engine/spelling.js';
 import type { RuleName } from '../../../engine.js';
 import { rangesIn } from '../advice/ranges.js';
@@ -28,13 +27,6 @@ export const RULES = new Map(RULE_NAMES.map((name) => [name.replace(/[A-Z]/g, '-
 export function inLine(line: number, failure: Failure, word?: string): RaftError {
   const details = { line, word, suggestion: failure.args?.suggestion };
   return new RaftError('invalidScenario', `line ${line}: ${failure.message}`, details, failure);
-}
-
-/** An error with the more exact message of `advice`. It keeps the reason and the arguments that programs read. */
-export function reworded({ reason = '', args: earlier }: Partial<Failure>, advice: RaftError): RaftError {
-  const args = { ...earlier, ...advice.args };
-  const details = { ...Object(advice.details), suggestion: args.suggestion };
-  return withReason(reason, new RaftError(advice.code, advice.message, details, { reason: advice.reason, args }));
 }
 
 /** The name nearest to a word. Two swapped letters count as a near miss even in a short word. */
@@ -174,7 +166,7 @@ export class Line {
   server(): Server {
     this.accept('the');
     const unquoted = this.names.find((name) => this.#startsWithUnquoted(name));
-    if (unquoted) throw withReason('notAName', this.error('nameNeedsQuotes', { word: unquoted }));
+    if (unquoted) throw this.error('nameNeedsQuotes', { word: unquoted });
     this.accept('server', 'node');
     if (this.accept('leader')) return 'leader';
     const word = this.word();
@@ -184,11 +176,7 @@ export class Line {
       const range = rangesIn(this.names).find(({ meant }) =>
         meant.some((one) => one.toLowerCase() === word.toLowerCase()),
       );
-      if (range)
-        throw withReason(
-          'notAName',
-          this.error('nameInRange', { word, range: range.written, meant: range.meant.join(' ') }),
-        );
+      if (range) throw this.error('nameInRange', { word, range: range.written, meant: range.meant.join(' ') });
       const suggestion = nearest(word, [...this.names, 'leader']);
       throw this.error('notAName', { word, known: this.names.join(', '), suggestion });
     }
@@ -261,7 +249,7 @@ export class Line {
     const known = [...RULES.keys()];
     const suggestion = nearest(word.toLowerCase(), known);
     if (suggestion) throw this.error('notARule', { word, suggestion });
-    throw withReason('notARule', this.error('notAmongRules', { word, known: known.sort().join(', ') }));
+    throw this.error('notAmongRules', { word, known: known.sort().join(', ') });
   }
 
   /** The error for the next word, or for a missing one. */

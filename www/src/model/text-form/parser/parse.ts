@@ -23,7 +23,7 @@ import type { Command, Script, Settings } from '../script.js';
 import { isButtonLine } from './button-line.js';
 import { readButtons, refuseButtons } from './buttons.js';
 import { readCommand } from './commands.js';
-import { CAPTION, inLine, Line, nearest, reworded, TITLE } from './line.js';
+import { CAPTION, inLine, Line, nearest, TITLE } from './line.js';
 import { optionLines } from './option-lines.js';
 
 export const MAX_CHARACTERS = 20_000;
@@ -200,5 +200,5 @@ function withInvisibleCharacter(error: RaftError, line: Line): RaftError {
   const code = /(?!\s)[\p{Cc}\p{Cf}]/u.exec(word)?.[0].codePointAt(0);
   if (code === undefined) return error;
   const character = `U+${code.toString(16).toUpperCase().padStart(4, '0')}`;
-  return reworded(error, line.error('invisibleCharacter', { character }, word));
+  return line.error('invisibleCharacter', { character }, word);
 }

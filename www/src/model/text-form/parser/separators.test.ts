@@ -38,7 +38,7 @@ test.each([', ', '，', ' then ', ' and ', ' && ', ', and then '])(
   async (separator) => {
     const line = `crash S2${separator}write y = "a, heal"`;
     const failure = await failureIn(`servers 3\nbutton "B": ${line}`);
-    expect(failure).toMatchObject({ reason: 'undeclaredName', details: { line: 2 } });
+    expect(failure).toMatchObject({ reason: 'joinedInButton', details: { line: 2 } });
     for (const message of [failure.message, chineseError(failure)])
       expect(message).toContain('crash S2; write y = "a, heal"');
     expect(() => read(line)).toThrow('start a new line at "write y');
