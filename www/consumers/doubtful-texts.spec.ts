@@ -18,29 +18,15 @@ function run(command: string, text: string) {
   return spawnSync(process.execPath, [program, command, 'a.raft'], { cwd: project.folder, encoding: 'utf8' });
 }
 
-test('a range of names is one server, with a warning', { tags: 'quick' }, () => {
+test('a range of names is several servers', { tags: 'quick' }, () => {
   const { status, stdout, stderr } = run('compile', 'servers S1-S3\nwait for leader\nwrite x = 1');
-  expect([status, JSON.parse(stdout).cluster.servers]).toEqual([0, 1]);
-  expect(stderr).toMatch(/a\.raft:1: warning: "S1-S3" is read as one server.*: servers S1 S2 S3\n/);
+  expect([status, JSON.parse(stdout).cluster.servers, stderr]).toEqual([0, 3, '']);
 });
 
-test.for(COMMANDS)('%s shows how to write a range of names', (command) => {
-  expect(run(command, 'servers A-C\nwait for leader')).toMatchObject({
-    status: 0,
-    stderr: expect.stringContaining('name each server: servers A B C'),
-  });
-});
-
-test.for(COMMANDS)('%s shows how to separate joined logs', (command) => {
-  for (const [text, meant] of [
-    ['logs [1,1,2] [1,1] [1]\ntimeout S1', 'logs 1 1 2 | 1 1 | 1'],
-    ['logs [1,1] [1,1] [1]\nelect S3', 'logs 1 1 | 1 1 | 1'],
-  ] as const) {
-    const { status, stderr } = run(command, text);
-    expect(status).toBe(1);
-    expect(stderr).toContain('a.raft:1: only | separates groups');
-    expect(stderr).toContain(`write: ${meant}`);
-  }
+test.for(COMMANDS)('%s refuses an ambiguous line, and shows the corrected one', (command) => {
+  const { status, stderr } = run(command, 'servers 3\nappend order #12');
+  expect(status).toBe(1);
+  expect(stderr).toMatch(/a\.raft:2: .*write: append "order #12"/);
 });
 
 test('a range of timeouts may have a space before its unit', () => {
@@ -55,8 +41,8 @@ test('terms in boxes get no warning', () => {
 });
 
 test.for([
-  ['log S1: 112\nlog S2: 11\nlog S3: 1', 1, 'terms need spaces between them, as in "1 1 2"'],
-  ['logs 11 | 11 | 11', 0, 'warning: "11" is read as one term'],
+  ['log S1: 112\nlog S2: 11\nlog S3: 1', 1, 'separate the terms: log S1: 1 1 2'],
+  ['logs 11 | 11 | 11', 1, '"11" could be one term or several'],
   ['# elect S1\n# crash S1', 0, 'warning: every line is a comment'],
   ['// S1: 5 6 7\n// S2: 5 8', 1, 'every line is a comment'],
 ] as const)('%j ends with %i, and says how it was read', ([text, status, message]) => {

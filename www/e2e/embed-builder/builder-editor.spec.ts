@@ -122,11 +122,9 @@ test('a mistake is shown at its line, the last figure stays, and there is no cod
     await caption(page, '<b>Written</b>').waitFor();
     await expect.poll(() => code(page)).toBe('');
   }
-  await replaceText(page, 'theme drak\nelect S1\nwrite x = 1.');
-  await expect
-    .poll(() => page.locator('.cm-line.cm-warning').allTextContents())
-    .toEqual(['theme drak', 'write x = 1.']);
-  await expect.poll(() => code(page)).toContain('write x = 1.');
+  await replaceText(page, 'theme drak\nelect S1\ntimeout S1');
+  await expect.poll(() => page.locator('.cm-line.cm-warning').allTextContents()).toEqual(['theme drak', 'timeout S1']);
+  await expect.poll(() => code(page)).toContain('timeout S1');
 });
 
 test('the preview follows the cursor, and the code does not', async () => {

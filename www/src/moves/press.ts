@@ -6,6 +6,7 @@ import type { Cluster } from '../engine/cluster.js';
 import { ROLE, STATUS } from '../engine/frame.js';
 import { isMember } from '../model/cluster/configurations.js';
 import { longestTimeoutMs } from '../model/cluster/timeouts.js';
+import { displayOf } from '../model/figure/display.js';
 import type { Action, FrameServer } from '../model/index.js';
 import { NOTE_PREFIX } from '../model/move-notes.js';
 import { Connectivity, isUp } from '../model/reach/connectivity.js';
@@ -16,8 +17,9 @@ import {
   reconnectActions,
   requestAction,
 } from '../model/text-form/actions.js';
+import { buttonsIn } from '../model/text-form/parser/button-line.js';
 import type { Server } from '../model/text-form/parser/line.js';
-import { parse } from '../model/text-form/parser/parse.js';
+import { parseButton } from '../model/text-form/parser/parse.js';
 import type { Button, ButtonCommand, SimpleWait } from '../model/text-form/script.js';
 import { MAX_ELECTIONS } from '../model/text-form/timing.js';
 import { canCompact } from './offer.js';
@@ -48,9 +50,12 @@ function isPartitioned(cluster: Cluster): boolean {
   return timeMs !== undefined && timeMs !== endedPartitions.get(cluster);
 }
 
-/** Parses a text-form script, and returns a function for each of its buttons that presses that button. */
+/** For each button of a text, a function that presses it. */
 export const compileButtons = (text: string): ((cluster: Cluster) => UserMove[])[] =>
-  (parse(text).buttons ?? []).map((button) => (cluster) => press(cluster, button));
+  buttonsIn(text).map((_, index) => (cluster) => {
+    const button = parseButton(text, index, displayOf(cluster).names ?? []);
+    return button ? press(cluster, button) : [];
+  });
 
 /**
  * Runs a button's commands until one is refused, and lets the cluster settle. Returns one move for each stage of each

@@ -3,12 +3,9 @@
 import { RaftError } from '../../engine/error.js';
 import { withServerNames } from '../../engine/failure.js';
 import type { Scenario } from '../../engine.js';
-import { joinedTerms } from './advice/warnings.js';
 import { type Compiled, Compiler } from './compiler/compile.js';
 import { FIRST_VERSION } from './compiler/versions.js';
-import { inLine } from './parser/line.js';
-import { textError } from './reasons.js';
-import type { IgnoredGroups, Script } from './script.js';
+import type { Script } from './script.js';
 
 export { refuseJoinedComment } from './advice/line-ends.js';
 export { withoutButtons } from './parser/buttons.js';
@@ -22,27 +19,11 @@ export async function compileText(script: Script): Promise<Compiled> {
     return await new Compiler(script).run();
   } catch (thrown) {
     const error = thrown instanceof RaftError ? withVersionHint(thrown, script) : thrown;
-    const misread = error instanceof RaftError && misreadLine(script, error);
-    if (misread) throw inLine(misread.line, textError('ignoredGroups', { read: misread.read, meant: misread.meant }));
-    const joined = joinedTerms(script.statements);
-    if (joined && error instanceof RaftError && error.reason?.match(/^logs(?!TooLarge)/)) {
-      const { line, word, meant } = joined;
-      throw inLine(line, textError('logsRunTogether', { word, meant }), word);
-    }
     if (!names || !(error instanceof RaftError)) throw error;
     const details = { ...Object(error.details), names };
     details.word &&= withServerNames(details.word, names);
     throw new RaftError(error.code, withServerNames(error.message, names), details, error);
   }
-}
-
-/** The line whose ignored groups cause this error. Logs that were joined also leave the cluster too few servers. */
-function misreadLine({ ignoredGroups = [], settings }: Script, error: RaftError): IgnoredGroups | undefined {
-  const lacksServer = error.reason === 'notInCluster' && settings.servers === undefined;
-  if (!lacksServer && error.reason !== 'oneGroup' && !/^(logs|noTie)/.test(error.reason ?? '')) return undefined;
-  return ignoredGroups.find(
-    ({ line, read }) => line === Object(error.details).line || (lacksServer && read.startsWith('logs')),
-  );
 }
 
 /** An election can end differently in the first version, so its error says how to choose that. Translations use `args.version`. */

@@ -3,7 +3,8 @@
 import type { RaftError } from '../../engine/error.js';
 import { MAX_SERVERS } from '../../engine.js';
 import { isServerName, MAX_NAME_LENGTH } from '../figure/display.js';
-import { type Line, normalName, type Server } from './parser/line.js';
+import { type Line, normalName, QUOTE, type Server } from './parser/line.js';
+import { expandRanges } from './parser/ranges.js';
 import type { Settings } from './script.js';
 
 /** Words that can stand where a server does. */
@@ -12,9 +13,14 @@ const RESERVED = 'the server node and to from between on at is all nowait'.split
 const NUMBER_WORD =
   /^(zero|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|twenty.*|[零一二两三四五六七八九十]+([个台].*|节点)?)\.?$/;
 
-/** `servers 3`, or `servers A B C`. */
+/** Such as `A` or `S1`. Two of these are two names. */
+const SHORT_NAME = /^\p{L}(.*\d)?$/u;
+
+/** `servers 3`, `servers A B C`, `servers S1-S3` or `servers New York, London`. */
 export function readServers(line: Line): Settings {
-  const word = normalName(line.quoted[0]?.toLowerCase() ?? line.next);
+  quoteNamesBetweenCommas(line);
+  expandRanges(line);
+  const word = normalName(line.isAtQuote ? line.next.slice(1, -1) : line.next);
   const isCount = line.remaining.length < 2 && (!isServerName(word) || NUMBER_WORD.test(word));
   if (/^\d/.test(line.next) || isCount) return { servers: line.integer(1, MAX_SERVERS) };
   const names: string[] = [];
@@ -23,6 +29,21 @@ export function readServers(line: Line): Settings {
     names.push(newName(line, names));
   }
   return { servers: names.length, names };
+}
+
+/** Where commas separate the names, a space is part of a name. */
+function quoteNamesBetweenCommas(line: Line): void {
+  const list = line.code.replace(/^\W*servers/i, '').replace(/[{}[\]()。]/g, ' ');
+  const parts = [...list.matchAll(new RegExp(`(?:${QUOTE.source}|(?!\\sand\\s)[^,、;])+`, 'g'))].flatMap(
+    ([part]) => part.trim().replace(/^and /, '').replace(/\s+/g, ' ') || [],
+  );
+  // `Node A` is the server A.
+  const isOneName = (part: string): boolean =>
+    isServerName(part) &&
+    !/^(node|server) \D\S*$| (to|through|thru|-) /i.test(part) &&
+    !part.split(' ').every((word) => SHORT_NAME.test(word));
+  const names = parts.map((part) => (part.includes(' ') && isOneName(part) ? `"${part}"` : part));
+  if (/[,、;]\s*\S/.test(list) && names.some((name, at) => name !== parts[at])) line.continueWith(names.join(' '));
 }
 
 /** The server of an `add` or `change` line. Where servers have names, it may have a new one. */

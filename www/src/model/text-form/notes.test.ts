@@ -97,14 +97,12 @@ test.for<[servers: string, target: string, text: string]>([
   ['servers 3', 'S2', 'and S3 have a copy'],
   ['servers 3', 'S2', 'S3都有副本'],
   ['servers Oslo "New York"', 'Oslo', '"New York" have a copy'],
-])('%s / note %s %s keeps its text, and warns unless it has a colon', async ([servers, target, text]) => {
+])('%s / note %s %s is refused unless it has a colon', async ([servers, target, text]) => {
   const [doubtful = '', explicit = ''] = ['', ':'].map(
     (colon) => `${servers} / write x = 1 / note ${target}${colon} ${text} / > One.`,
   );
-  expect(warningsOf(doubtful)).toEqual([expect.stringMatching(/^line 3: a note has one target/)]);
-  expect(warningsOf(explicit)).toEqual([]);
-  for (const one of [doubtful, explicit])
-    await expect(notesOf(one)).resolves.toEqual([[expect.stringContaining(text)]]);
+  await expect(refusalOf(doubtful)).resolves.toMatchObject({ reason: 'secondTarget', details: { line: 3 } });
+  await expect(notesOf(explicit)).resolves.toEqual([[expect.stringContaining(text)]]);
 });
 
 test.for(['note S2 votes for S3', 'note S1 leader', 'note S1 AppendEntries sent', "note S2 S1's follower"])(

@@ -316,8 +316,18 @@ describe('membership changes', () => {
     expect(await atCaptions(text, lacking)).toEqual([[]]);
   });
 
+  test('a second wait for commit waits for C_new', async () => {
+    const text = 'servers A B C; elect A; change C D E nowait; wait for commit; > a; wait for commit; > b';
+    const committedConfiguration = (cluster: Cluster) => {
+      const { commitIndex } = cluster.inspect(1);
+      return cluster.log(1).entries.findLast(({ index, kind }) => kind === 'configuration' && index <= commitIndex);
+    };
+    const [joint, final] = await atCaptions(text, committedConfiguration);
+    expect(final?.index).toBe(Number(joint?.index) + 1);
+  });
+
   test('the new words can still name a server', () => {
-    expect(parse('servers A change\nadd learner\nadd now\ncrash A now').settings.names).toEqual([
+    expect(parse('servers A change\nadd "learner"\nadd now\ncrash A now').settings.names).toEqual([
       'A',
       'change',
       'learner',
@@ -436,7 +446,7 @@ describe('errors', () => {
     ['remove S1 S2', 1, 'change S3 S4 S5'],
     ['replace S1 S2', 1, 'did you mean "change"?'],
     ['change', 1, 'the line is incomplete'],
-    ['servers 3; change S1 S5', 2, 'there is no server S5'],
+    ['servers 3; change S1 S5', 2, 'the next server is S4'],
     ['servers 3; change S1 S1', 2, 'S1 is named twice'],
     ['servers 3; change S3 S2 S1', 2, 'the voters already'],
     ['servers A B C; promote B', 2, 'B is not a learner'],
@@ -457,7 +467,6 @@ describe('errors', () => {
     ['servers A B; log A: 1 3; log B: 2 3', 3, 'Log Matching: A and B both have term 3 at index 2'],
     ['logs 1 2 | 1 1 2 | 1', 1, 'Election Safety'],
     ['logs 1 | 2 | 3', 1, 'the election restriction'],
-    ['logs 1 1;1', 1, 'did you mean "|"?'],
     ['elect S1; log S1: 1', 2, 'before the first action'],
     ['servers 9; log S1: 1', 2, 'limited to 7 servers'],
     ['rest S1', 1, 'did you mean "restart"?'],

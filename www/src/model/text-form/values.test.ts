@@ -1,30 +1,42 @@
 import { expect, test } from 'vitest';
 import { parse } from './parser/parse.js';
 
-const read = (line: string) => {
-  const { statements, warnings = [] } = parse(line);
-  return [...statements.flatMap((one) => ('key' in one ? [one.key, one.value] : [])), ...warnings];
-};
-
 test.each([
   ['write k = "（１；２）"', 'k', '（１；２）'],
-  ['ｗｒｉｔｅ：ｋ ＝ ＂Ｚ＂', 'k', 'Ｚ', 'read as "k"'],
+  ['ｗｒｉｔｅ：ｋ ＝ ＂Ｚ＂', 'k', 'Ｚ'],
   ['write: k = "ａ #b."', 'k', 'ａ #b.'],
-  ['append 「ＳＥＴ，５」', 'ＳＥＴ，５', ''],
+  ['write k = ＡＢ', 'k', 'AB'],
   ['write k = 1.5 to S1 # a note', 'k', '1.5'],
+  ['write k = 1 #note', 'k', '1'],
   ['write(k = 1);', 'k', '1'],
-  ['read(k)', 'k', ''],
-  ['append SET   5 // a note', 'SET 5', ''],
+  ['write k = 1, to S1 (nowait)', 'k', '1'],
   ['write k = http://a/#b', 'k', 'http://a/#b'],
-  ['write k = 1.', 'k', '1.', 'the full stop is part of "1."'],
-  ['read k as bob.', 'k', '', 'the full stop is part of "bob."'],
-  ['append tag #raft', 'tag', '', '"#raft" starts a comment'],
-  ['write k = v ＃２', 'k', 'v', '"#2" starts a comment'],
-  ['append a,b', 'a b', '', 'read as "a b"'],
-  ['append f(x)', 'f x', '', 'read as "f x"'],
-  ['append f()', 'f', '', 'read as "f"'],
-  ['write k = [1]', 'k', '1', 'read as "1"'],
-  ['write k = ＡＢ', 'k', 'AB', 'read as "AB"'],
-])('%s keeps its value, or has a warning', (line, key, value, ...warnings) => {
-  expect(read(line)).toEqual([key, value, ...warnings.map((one) => expect.stringContaining(one))]);
+  ['write x:=1', 'x', '1'],
+  ['write x := 1', 'x', '1'],
+  ['write "x:"=1', 'x:', '1'],
+  ['write "x+"=1', 'x+', '1'],
+  ['write x = [1]', 'x', '[1]'],
+  ['write a[0] = {to: [1, 2]} to S1', 'a[0]', '{to: [1, 2]}'],
+  [`write x = "'tis"`, 'x', "'tis"],
+  ["write x = users'", 'x', "users'"],
+  ['write x = 27"', 'x', '27"'],
+  ['write x = 1 # "a note', 'x', '1'],
+  ['read(k)', 'k', ''],
+  ['read a[0] from S1', 'a[0]', ''],
+  ['append SET(x,5)', 'SET(x,5)', ''],
+  ['append(SET 5)', 'SET 5', ''],
+  ['append (1, 2) f() nowait', '(1, 2) f()', ''],
+  ['append move(a to b) to S1', 'move(a to b)', ''],
+  ['append 转账（甲，乙）', '转账（甲，乙）', ''],
+  ['append 「ＳＥＴ，５」', 'ＳＥＴ，５', ''],
+  ['append SET   5 // a note', 'SET 5', ''],
+  ['append a,b;', 'a,b', ''],
+  ['append Hello, world.', 'Hello, world.', ''],
+])('%s has the key %s and the value %j', (line, key, value) => {
+  expect(parse(line)).toEqual({ settings: {}, statements: [expect.objectContaining({ key, value })] });
+});
+
+test('clauses follow a value in brackets', () => {
+  const [write] = parse('write x = f(a #1) to S2 as bob nowait').statements;
+  expect(write).toMatchObject({ value: 'f(a #1)', server: 2, client: 'bob', waits: false });
 });

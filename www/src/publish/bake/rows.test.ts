@@ -4,7 +4,6 @@ import { textContent } from 'domutils';
 import { expect, test } from 'vitest';
 import { problemsOf } from '../../../app/embed-builder/text/problems.js';
 import { DRAWING_ROOM } from '../../element/looks/rows-room.js';
-import { optionWarnings } from '../../model/text-form/advice/warnings.js';
 import { suggest } from '../../model/text-form/completion.js';
 import { record } from '../markdown/recorder.js';
 import { drawPictures } from '../picture/picture-renderer.js';
@@ -32,17 +31,11 @@ test.each(['ring', 'logs', 'ring logs'])('rows with %s is an error that names it
   expect(problem).toMatchObject({ line: 2, message: expect.stringContaining(`去掉 "${views}" 或 "rows"`) });
 });
 
-test('neither completion nor advice leads to that error', () => {
+test('completion does not lead to that error', () => {
   const offered = (line: string) => suggest(line, line).options.map(({ label }) => label);
   expect(offered('show r')).toEqual(expect.arrayContaining(['rows', 'ring']));
   expect(offered('show rows r')).not.toContain('ring');
   expect(offered('show logs r')).not.toContain('rows');
-  expect(
-    optionWarnings([
-      [1, 'show ring'],
-      [2, 'show rows'],
-    ]),
-  ).toEqual([expect.stringContaining('remove one of them')]);
 });
 
 test('only a figure with rows needs their files', async () => {

@@ -56,8 +56,8 @@ test('a long run reports each tenth once, and a short run nothing', async () => 
 });
 
 test('a warning names the file and the line', async () => {
-  expect(await warningsIn('elect S1\n\nread y.', 'a.raft')).toEqual([
-    expect.stringMatching(/^a.raft:3: warning: the full/),
+  expect(await warningsIn('elect S1\n\ntimeout S1', 'a.raft')).toEqual([
+    expect.stringMatching(/^a.raft:3: warning: this timeout/),
   ]);
   expect(await warningsIn('{ "cluster": { "servers": 3 } }', 'a.json')).toEqual([]);
 });

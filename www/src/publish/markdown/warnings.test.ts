@@ -31,8 +31,6 @@ test.each([
   ['elect S1 / timeout @', /^line 2: .*S1 is the leader/, 'S1', 'S2'],
   ['servers A B C / elect A / timeout B @', /^line 3: .*A is the leader/, 'A', 'C'],
   ['servers 3 / elect S1 / demote S2 / timeout @', /^line 4: .*S2 is not a voter/, 'S2', 'S3'],
-  ['elect S1 / > S1 wins the@and leads.', /^line 2: .*join this one with the next/, ' / > ', ' '],
-  ['elect S1 / > S1 wins@ / > and leads.', /^line 2: .*full stop/, ',', '.'],
 ])('%s gets a warning', async (text, warning, doubtful, corrected) => {
   await expect(warningsOf(text.replace('@', doubtful))).resolves.toEqual([expect.stringMatching(warning)]);
   await expect(warningsOf(text.replace('@', corrected))).resolves.toEqual([]);
@@ -44,10 +42,6 @@ test.each([
   'servers 3 / allow crash write / elect S1 / crash S2 S3 / > The reader can restart them.',
   'servers 3 / compare pre-vote / elect S1 / write x = 1',
   'servers 3 / compare election-restriction / elect S1 / isolate S3 / write x = 1 / crash S1 / heal / timeout S3 / timeout S3 / timeout S3',
-  '> S1 wins / > S2 follows',
-  '> S1 says "yes." / > x is set',
-  '> S1 wins / elect S1 / > and leads',
-  '> S1 当选 / > 随后提交',
   '{ "cluster": { "servers": 3 } }',
 ])('%s gets none', async (text) => {
   await expect(warningsOf(text)).resolves.toEqual([]);

@@ -1,6 +1,5 @@
 // The warnings of a figure, for the Embed page, the commands and the Markdown plugins.
 
-import { openQuotes } from '../../model/text-form/advice/open-quotes.js';
 import { ignoredByViews } from '../../model/text-form/advice/views.js';
 import { optionsIn } from '../../model/text-form/options.js';
 import { withoutButtons } from '../../model/text-form/parser/buttons.js';
@@ -34,7 +33,7 @@ export async function figureWarnings(
   const given = text === written || srcText !== undefined ? attributes : { ...attributes, source: text };
   // Whoever runs the figure reports its error.
   const found = runs ? await runWarnings(given, srcText, script).catch(() => []) : [];
-  const ofText = script ? [...(script.warnings ?? []), ...openQuotes(text), ...warnings, ...unread] : [];
+  const ofText = script ? [...(script.warnings ?? []), ...warnings, ...unread] : [];
   // The parser knows only the views that the text names.
   const own = optionsIn(attributes.source ?? '');
   const options = { show: attributes.show ?? own.show ?? defaultViews, hide: attributes.hide ?? own.hide };

@@ -1,4 +1,4 @@
-// Doubtful texts keep their meaning and get a warning, and errors name their cause. `; ` separates lines.
+// Lists of names, and errors that name their cause. `; ` separates lines.
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../../testing/open-cluster.js';
@@ -9,31 +9,33 @@ import { parse } from '../parser/parse.js';
 const lines = (text: string) => text.replaceAll('; ', '\n');
 
 test.each([
-  ['servers S1-S3', 1, 'servers S1 S2 S3'],
-  ['servers S1..S5', 1, 'servers S1 S2 S3 S4 S5'],
-  ['servers A-E', 1, 'servers A B C D E'],
-  ['servers a...c', 1, 'servers a b c'],
-  ['servers S1-3', 1, 'servers S1 S2 S3'],
-  ['servers node-01-node-03', 1, 'servers node-01 node-02 node-03'],
-  ['servers 节点1到节点3', 1, 'servers 节点1 节点2 节点3'],
-  ['servers L F1-F2', 2, 'servers L F1 F2'],
-  ['servers S1 through S4', 3, 'servers S1 S2 S3 S4'],
-  ['servers A B; change A C-E', 2, 'server: C D E'],
-  ['servers New York, London, Hong Kong', 5, 'servers "New York" London "Hong Kong"'],
-  ['servers "New York", Rome and Hong Kong # three', 4, 'servers "New York" Rome "Hong Kong"'],
-  ['servers 3; show sequence diagram', 3, 'line 2: "sequence diagram" is read as two views'],
-  ['servers 3; show sequence; show caption', 3, 'write one line: show sequence caption'],
-  ['servers 3; height 200; height 300', 3, 'line 2: a later "height" line replaces this one'],
-  ['servers S1-S99999999999', 1, 'at most 25'],
-])('%s has %i servers, and a warning', (text, servers, advice) => {
-  expect(parse(lines(text))).toMatchObject({ settings: { servers }, warnings: [expect.stringContaining(advice)] });
+  ['servers S1-S3', 'S1|S2|S3'],
+  ['servers S1–S3', 'S1|S2|S3'],
+  ['servers S1-3', 'S1|S2|S3'],
+  ['servers n1 ... n3', 'n1|n2|n3'],
+  ['servers A to C', 'A|B|C'],
+  ['servers a...c', 'a|b|c'],
+  ['servers node-01-node-03', 'node-01|node-02|node-03'],
+  ['servers 节点1到节点3', '节点1|节点2|节点3'],
+  ['servers L F1-F2', 'L|F1|F2'],
+  ['servers L, S1 through S3', 'L|S1|S2|S3'],
+  ['servers A B; change A C-E', 'A|B|C|D|E'],
+  ['servers a b a-b; change a-b', 'a|b|a-b'],
+  ['servers dc1-1 dc1-2; add dc1-3', 'dc1-1|dc1-2|dc1-3'],
+  ['servers New York, London, Tokyo', 'New York|London|Tokyo'],
+  ['servers "New York", Rome and Hong Kong # three', 'New York|Rome|Hong Kong'],
+  ['servers 机房 1，机房 2', '机房 1|机房 2'],
+  ['servers Node 0, Node 1', 'Node 0|Node 1'],
+  ['servers Node A, Node B', 'A|B'],
+  ['servers A, B, and C', 'A|B|C'],
+  ['servers A B, C', 'A|B|C'],
+])('%s names %s', (text, names) => {
+  expect(parse(lines(text)).settings.names).toEqual(names.split('|'));
 });
 
 test.each([
   'servers A',
-  'servers A, B, and C',
   'servers A B C;',
-  'servers Node A, Node B',
   'servers "New York", "Hong Kong"',
   'show sequence, diagram',
   'show sequence # a sequence diagram',
@@ -41,8 +43,6 @@ test.each([
   'servers node-1',
   'servers us-east',
   'servers "S1-S3"',
-  'servers a b a-b',
-  'servers dc1-1 dc1-2; add dc1-3',
   'logs 11 12 | 11',
   'logs 10 | 10 | 21',
   'logs 1 | 1 | -',
@@ -53,18 +53,16 @@ test.each([
   expect(parse(lines(text)).warnings).toBeUndefined();
 });
 
-test.each([
-  ['log S1: 1; log S2: 112', 'line 2: "112" is read as one term; terms need spaces between them, as in "1 1 2"'],
-  ['// elect S1; # crash S1', 'line 1: every line is a comment; remove the # or // before a line that should run'],
-])('%s has a warning', (text, warning) => {
-  expect(parse(lines(text)).warnings).toEqual([warning]);
+test('a text of only comments has a warning', () => {
+  expect(parse('// elect S1\n# crash S1').warnings).toEqual([
+    expect.stringMatching(/^line 1: every line is a comment/),
+  ]);
 });
 
 test.each([
   ['rule zzzzzz off', 'notAmongRules', /the rules are .*pre-vote/, /可用的规则.*pre-vote/],
   ['// elect S1', 'onlyComments', /every line is a comment/, /每一行都是注释/],
-  ['servers S1-S3; elect S2', 'nameInRange', /name each server: S1 S2 S3/, /逐个写出：S1 S2 S3/],
-  ['logs 112 | 11 | 1', 'logsRunTogether', /terms need spaces.*"1 1 2"/, /空格.*"1 1 2"/],
+  ['servers S1-S99999999999', 'tooManyNames', /at most 25/, /25/],
   ['servers 3; elect S1; isolate S1; remove S2; add S4 as learner', 'earlierChange', /first commit/, /要先提交/],
   ['servers 3; elect S1; add S4 as learner; isolate S1; remove S2; add S4', 'earlierChange', /previous/, /上一次/],
   [

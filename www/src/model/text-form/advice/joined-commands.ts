@@ -1,10 +1,11 @@
-// Advice for commands that are not separated as the text form requires.
+// Errors for commands that are not separated as the text form requires.
 
 import type { RaftError } from '../../../engine/error.js';
 import { isAction } from '../outline.js';
 import { BUTTON_COMMANDS } from '../parser/buttons.js';
 import { readCommand } from '../parser/commands.js';
-import { Line, QUOTE } from '../parser/line.js';
+import { inLine, Line, QUOTE } from '../parser/line.js';
+import { textError } from '../reasons.js';
 import type { Script } from '../script.js';
 
 const ACTIONS = [...BUTTON_COMMANDS, 'elect', 'split-vote', 'append', 'drop', 'hold', 'deliver', 'rule'].join('|');
@@ -16,7 +17,7 @@ const SEPARATOR = new RegExp(
 const STARTS_COMMAND = new RegExp(`^(then|然后|${ACTIONS})$`, 'i');
 const ROLE = /^(as|learners?|voters?)$/i;
 
-/** The error with advice, if the line is several valid commands. `names` are the servers before this line. */
+/** A more exact error, if the line is several valid commands. `names` are the servers before this line. */
 export function withSeparatorAdvice(
   error: RaftError,
   line: Line,
@@ -41,26 +42,23 @@ export function withSeparatorAdvice(
     : line.error('joinedInScript', { second }, word);
 }
 
-/** Where `add` or `change` takes a word of the text form for a new name. Quotes show that a name is meant. */
-export function keywordsAsNames(added: readonly string[], line: Line, isInButton: boolean): string[] {
+/** Throws if `add` or `change` has taken a word of the text form for a new name. Quotes show that a name is meant. */
+export function refuseKeywordsAsNames(added: readonly string[], line: Line): void {
   const word = added.find((name) => (STARTS_COMMAND.test(name) || ROLE.test(name)) && !line.quoted.includes(name));
-  if (!word) return [];
-  const separate = isInButton ? 'put ; between commands' : 'give each command its own line';
-  const advice = ROLE.test(word) ? 'to add a learner, write "add NAME as learner"' : separate;
-  return [`"${word}" is read as the name of a new server; ${advice}, or quote the name to keep it`];
+  if (word) throw line.error(ROLE.test(word) ? 'roleAsName' : 'commandAsName', { word });
 }
 
-/** Where an action is indented below a button, as if it were one of its commands. */
-export function wrappedButtons(text: string, { buttons = [], statements }: Script): string[] {
+/** Throws if an action is indented below a button, as if it were one of its commands. */
+export function refuseWrappedButtons(text: string, { buttons = [], statements }: Script): void {
   const lines = text.split(/\r\n?|\n/);
-  return buttons.flatMap(({ line, label }) => {
+  for (const { line } of buttons) {
     const own = lines[line - 1] ?? '';
-    const next = lines.findIndex((one, at) => at >= line && !/^\s*(#|\/\/|$)/.test(one));
-    const isIndented = (lines[next] ?? '').search(/\S/) > own.search(/\S/);
+    const at = lines.findIndex((one, index) => index >= line && !/^\s*(#|\/\/|$)/.test(one));
+    const next = lines[at] ?? '';
     // In an attribute, the first line often lacks the indentation of the others.
-    const seemsWrapped = isIndented && (line > 1 || /[;；,，]\s*$/.test(own));
-    return seemsWrapped && statements.some((one) => one.line === next + 1 && isAction(one.type))
-      ? `line ${next + 1}: this line is part of the script, not of the button "${label}"; move it to the button's line, or remove its indentation`
-      : [];
-  });
+    const seemsWrapped = next.search(/\S/) > own.search(/\S/) && (line > 1 || /[;；,，]\s*$/.test(own));
+    if (!seemsWrapped || !statements.some((one) => one.line === at + 1 && isAction(one.type))) continue;
+    const meant = `${own.trim().replace(/[\s;；,，]*(\s(#|\/\/)[^"”]*)?$/, '')}; ${next.trim()}`;
+    throw inLine(at + 1, textError('wrappedButton', { meant }));
+  }
 }

@@ -31,17 +31,17 @@ function lineStartsIn(text: string): string[] {
 
 const lostLineEnds = (word?: string): RaftError => inLine(1, textError('lostLineEnds', {}), word);
 
-/** A caption or a comment may mention one command. A text that is only a title is doubtful in any case. */
-export const lineEndWarnings = (text: string): string[] =>
-  lineStartsIn(text).length > (TITLE.test(text.trim()) ? 0 : 1) ? [lostLineEnds().message] : [];
+/** Throws if a text seems to be several lines. A caption or a comment may mention one command, and a title none. */
+export function refuseJoinedLines(text: string): void {
+  if (lineStartsIn(text).length > (TITLE.test(text.trim()) ? 0 : 1)) throw lostLineEnds();
+}
 
 /** The error of a text, with a message about its line ends if they explain it. */
 export function withLineEndAdvice(error: unknown, text: string): unknown {
   if (!(error instanceof RaftError) || error.code !== 'invalidScenario') return error;
   const starts = lineStartsIn(text);
   const { word } = Object(error.details);
-  if (starts.length < 2 && starts[0]?.split(' ')[0] !== (word ?? '')) return error;
-  return lostLineEnds(word);
+  return starts.length < 2 && starts[0]?.split(' ')[0] !== (word ?? '') ? error : lostLineEnds(word);
 }
 
 /** Throws if a text that is one comment seems to have had more lines. */

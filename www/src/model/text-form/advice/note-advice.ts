@@ -34,18 +34,17 @@ function pinOf(word: string, names: readonly string[]): Pin | undefined {
 const isTarget = (word: string, names: readonly string[]): boolean =>
   pinOf(word.replace(/^leader\b/, 'S1'), names) !== undefined;
 
-/** Where the text of a note begins with what looks like a second target. A colon after the first shows that it is text. */
-export function secondTargets(line: Line): string[] {
+/** Throws if the text of a note begins with what looks like a second target. A colon after the first shows that it is text. */
+export function refuseSecondTarget(line: Line): void {
   const [, target = '', text = ''] = NOTE.exec(line.text) ?? [];
-  if (/[:：]\s+$/.test(line.text.slice(0, -text.length))) return [];
+  const first = target.replace(/,$/, '');
+  // A first word that is no target has an error of its own.
+  if (/[:：]\s+$/.test(line.text.slice(0, -text.length)) || !isTarget(first, line.names)) return;
   const [, word = ''] = FIRST_WORD.exec(text) ?? [];
   const second = pinOf(word.replace(/[:：]$/, ''), line.names);
   // The kind of a message is a usual first word.
-  if (!second || (second.kind === 'messages' && second.from === null)) return [];
-  const first = target.replace(/,$/, '');
-  return [
-    `a note has one target, so this one points only at ${first}; write a note for each target, or keep the text with a colon: note ${first}: ${text}`,
-  ];
+  if (!second || (second.kind === 'messages' && second.from === null)) return;
+  throw line.error('secondTarget', { target: first, meant: `note ${first}: ${text}` }, word);
 }
 
 /** An error with the cause of a note's refused target and a line that works. `word` is that target. */
@@ -55,6 +54,7 @@ export function withNoteAdvice(error: unknown, word: string, text: string, names
   const { line, suggestion } = Object(error.details);
   const advice = correctedNote(word, text, names);
   if (!advice && suggestion && isTarget(suggestion, names)) return error;
+  // A highlight's suggestion may be a target that a note refuses.
   return inLine(line, advice ?? textError('notForNote', { word }), word);
 }
 

@@ -14,6 +14,8 @@ export interface Write {
   steps: number;
   /** It is a membership change, and no client's request. */
   isConfiguration?: true;
+  /** Its entry is C_old,new, so another follows. */
+  isJoint?: boolean;
 }
 
 const NEVER = { replication: 'neverReplicated', commit: 'neverCommittedHere', apply: 'neverApplied' } as const;
@@ -58,7 +60,10 @@ export async function waitForTerm(
   );
 }
 
-/** Waits for the entry of the last write or, in a text without one so far, for the leader's last entry. */
+/**
+ * Waits for the entry of the last write or, in a text without one so far, for the leader's last entry. If that is C_old,new and
+ * has reached the stage already, it waits for C_new.
+ */
 export async function waitForEntry(
   draft: ScriptDraft,
   { stage, servers }: Extract<Wait, { type: 'waitForEntry' }>,
@@ -66,7 +71,7 @@ export async function waitForEntry(
   voterSets: number[][],
 ): Promise<void> {
   const voters = voterSets.flat();
-  const { index, term } = await entryOf(draft, write);
+  let { index, term } = await entryOf(draft, write);
   const named = Array.isArray(servers) ? await draft.ids(servers) : undefined;
   const hasReached = (cluster: Cluster, id: number) => {
     const { entries, lastIncludedIndex } = cluster.log(id, index, 1);
@@ -79,10 +84,19 @@ export async function waitForEntry(
     if (named) return named.every(has);
     if (servers === 'all')
       return voters.some(has) && voters.every((id) => has(id) || cluster.inspect(id).status !== 'up');
-    if (stage !== 'replication') return voters.some(has);
+    // A leader that removes itself commits first, and is no voter.
+    if (stage !== 'replication') return draft.all.some(has);
     return voterSets.every((set) => set.filter(has).length >= quorumSize(set.length));
   };
+  const next = write?.isJoint && (await draft.look((cluster) => isDone(cluster) && nextConfiguration(cluster, index)));
+  if (next) ({ index, term } = next);
   if (!(await stopWhen(draft, isDone))) throw draft.error(textError(NEVER[stage], { index }));
+}
+
+/** The first configuration after an index, in the log of the server with the highest commitIndex. */
+function nextConfiguration(cluster: Cluster, index: number) {
+  const { id } = cluster.frame().servers.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
+  return cluster.log(id, index + 1).entries.find(({ kind }) => kind === 'configuration');
 }
 
 async function entryOf(draft: ScriptDraft, write: Write | undefined): Promise<{ index: number; term: number }> {

@@ -64,7 +64,7 @@ test.each([
   ['button "A": button "B": heal', 'notInButton'],
   ['button "A": crsh S1', 'noSuchCommand'],
   ['button "A": crash S4', 'notInCluster'],
-  ['button "A": add S5', 'notInCluster'],
+  ['button "A": add S5', 'notNextServer'],
   ['button "A": cut S1 S1', 'namedTwice'],
   ['button "A": partition S1 S2 S3', 'oneGroup'],
   ['button add S4', 'buttonWithoutLabel'],

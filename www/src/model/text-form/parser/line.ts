@@ -2,7 +2,6 @@ import { RULE_NAMES } from '../../../engine/catalog/names.js';
 import { type Arguments, type Failure, RaftError } from '../../../engine/error.js';
 import { closestName } from '../../../engine/spelling.js';
 import type { RuleName } from '../../../engine.js';
-import { rangesIn } from '../advice/ranges.js';
 import { type TEXT_FORM, textError } from '../reasons.js';
 
 /** A server's id, or whichever server is leader when the line runs. */
@@ -45,6 +44,20 @@ export const quotedIfNeeded = (name: string): string => (needsQuotes(name) ? `"$
 /** Editors may store an accent as a character of its own, and a space as a no-break or full-width one. */
 export const normalName = (word: string): string => word.normalize().replace(/\s/g, ' ');
 
+interface Token {
+  word: string;
+  from: number;
+}
+
+const isWord = ({ word }: Token): boolean => !COMMENT.test(word);
+
+/** A text in quotes keeps the characters that it has in `typed`. */
+const tokensIn = (plain: string, typed: string): Token[] =>
+  [...plain.matchAll(TOKEN)].map(({ 0: word, index: from }) => ({
+    word: QUOTED.test(word) ? word.charAt(0) + typed.slice(from + 1, from + word.length - 1) + word.slice(-1) : word,
+    from,
+  }));
+
 /** The words of one line, read from left to right. */
 export class Line {
   readonly number: number;
@@ -56,41 +69,47 @@ export class Line {
   readonly names: string[];
   /** The line as it was typed. */
   readonly text: string;
+  /** `text` with its full-width ASCII folded. Positions are the same. */
+  readonly plain: string;
+  /** `plain` without its comment. A full-width comma, which needs no space after it, has one here. */
+  readonly code: string;
   /** The comment at its end, with its sign; empty if it has none. */
   readonly comment: string;
   /** The texts that it has in quotes, without them. */
   readonly quoted: string[];
   /** Its words and its comment, each with its position in `text`. */
-  readonly tokens: { word: string; from: number }[];
-  readonly #all: string[];
-  #words: string[];
+  readonly tokens: Token[];
+  /** The words that are left. */
+  #words: Token[];
 
   constructor(number: number, text: string, names: string[] = []) {
     this.number = number;
     this.names = names;
     this.text = text;
     // Only full-width ASCII is folded, so that other characters of a value stay as they are. Positions stay too.
-    const plain = text.replace(/[！-～]/g, (wide) => wide.normalize('NFKC')).replace(/^([\w-]+\s*)[:=]/, '$1 ');
-    this.tail = plain.replace(/^\S+\s*/, '');
-    this.tokens = [...plain.matchAll(TOKEN)].map(({ 0: word, index: from }) => ({
-      word: QUOTED.test(word) ? word.charAt(0) + text.slice(from + 1, from + word.length - 1) + word.slice(-1) : word,
-      from,
-    }));
-    const tokens = this.tokens.map(({ word }) => word);
-    this.comment = tokens.find((word) => COMMENT.test(word)) ?? '';
-    this.#all = tokens.filter((word) => !COMMENT.test(word));
-    this.#words = [...this.#all];
-    this.quoted = this.#all.filter((word) => QUOTED.test(word)).map((word) => word.slice(1, -1));
+    this.plain = text.replace(/[！-～]/g, (wide) => wide.normalize('NFKC')).replace(/^([\w-]+\s*)[:=]/, '$1 ');
+    this.tail = this.plain.replace(/^\S+\s*/, '');
+    this.tokens = tokensIn(this.plain, text);
+    const comment = this.tokens.find(({ word }) => COMMENT.test(word));
+    this.comment = comment?.word ?? '';
+    this.code = this.plain.slice(0, comment?.from).replace(/,/g, (comma, at) => (text[at] === comma ? comma : ', '));
+    this.#words = this.tokens.filter(isWord);
+    this.quoted = this.unread.filter((word) => QUOTED.test(word)).map((word) => word.slice(1, -1));
   }
 
-  /** Whether it has this word anywhere, even one that has been read. */
-  has(word: string): boolean {
-    return this.#all.some((one) => one.toLowerCase() === word);
+  /** The words that are left, as written. */
+  get unread(): string[] {
+    return this.#words.map(({ word }) => word);
   }
 
   /** The words that are left, in lower case. */
   get remaining(): string[] {
-    return this.#words.map((word) => word.toLowerCase());
+    return this.unread.map((word) => word.toLowerCase());
+  }
+
+  /** Where the next word is in `text`, unless the words have been replaced. */
+  get position(): number {
+    return this.#words[0]?.from ?? this.text.length;
   }
 
   /** Takes all words that are left. */
@@ -98,19 +117,24 @@ export class Line {
     this.#words = [];
   }
 
+  /** Goes on at this position of `text`. */
+  continueAt(position: number): void {
+    this.#words = tokensIn(this.plain.slice(position).padStart(this.plain.length), this.text).filter(isWord);
+  }
+
+  /** Replaces the remaining words by those of a text. */
+  continueWith(text: string): void {
+    this.#words = tokensIn(text, text);
+  }
+
   /** Splits the remaining words further, at signs that other lines allow in a value. */
   split(separate: (word: string) => string): void {
-    this.#words = this.#words
+    this.#words = this.unread
       // A quote after such a sign did not begin a token.
       .join(' ')
       .split(new RegExp(`(${QUOTE.source})`))
       .flatMap((part) => (QUOTED.test(part) ? part : part.split(' ').flatMap((word) => separate(word).split(' '))))
-      .filter(Boolean);
-  }
-
-  /** Replaces the remaining words. */
-  replace(words: string[]): void {
-    this.#words = words;
+      .flatMap((word) => (word ? { word, from: 0 } : []));
   }
 
   /** Makes each arrow a word of its own: `->` or `<->`. */
@@ -120,12 +144,12 @@ export class Line {
 
   /** The next word in lower case, or an empty string at the end. */
   get next(): string {
-    return this.#words[0]?.toLowerCase() ?? '';
+    return this.written?.toLowerCase() ?? '';
   }
 
   /** The next word as written. */
   get written(): string | undefined {
-    return this.#words[0];
+    return this.#words[0]?.word;
   }
 
   /** Takes the next word if it is one of these. */
@@ -140,7 +164,7 @@ export class Line {
 
   /** Takes the next word as written, without its quotes. */
   word(): string {
-    const word = this.#words[0];
+    const word = this.written;
     if (word === undefined || word === '=' || word === '|') throw this.unexpected();
     this.#words.shift();
     return QUOTED.test(word) ? word.slice(1, -1) : word;
@@ -173,10 +197,6 @@ export class Line {
     const id = this.idOf(word);
     if (id !== undefined) return id;
     if (this.names.length > 0) {
-      const range = rangesIn(this.names).find(({ meant }) =>
-        meant.some((one) => one.toLowerCase() === word.toLowerCase()),
-      );
-      if (range) throw this.error('nameInRange', { word, range: range.written, meant: range.meant.join(' ') });
       const suggestion = nearest(word, [...this.names, 'leader']);
       throw this.error('notAName', { word, known: this.names.join(', '), suggestion });
     }
@@ -254,7 +274,7 @@ export class Line {
 
   /** The error for the next word, or for a missing one. */
   unexpected(expected: readonly string[] = []): RaftError {
-    const word = this.#words[0];
+    const word = this.written;
     if (word === undefined) return this.error('incompleteLine', { example: this.example });
     return this.error('unexpectedWord', { word, example: this.example, suggestion: nearest(this.next, expected) });
   }

@@ -3,23 +3,16 @@
 import { failureOf, RaftError } from '../../../engine/error.js';
 import { allowWordsIn, checkAllow } from '../../figure/allow.js';
 import { HIDE_WORDS, hiddenOf, hideWordsIn } from '../../figure/hide.js';
-import { ignoredGroups } from '../advice/grouping.js';
-import { keywordsAsNames, withSeparatorAdvice, wrappedButtons } from '../advice/joined-commands.js';
-import { lineEndWarnings, withLineEndAdvice } from '../advice/line-ends.js';
-import { namesByCommas, withNameAdvice } from '../advice/name-advice.js';
-import { secondTargets } from '../advice/note-advice.js';
+import { refuseAmbiguousOptions, refuseJoinedTerms, refuseWrappedCaptions } from '../advice/ambiguous-lines.js';
+import { refuseKeywordsAsNames, refuseWrappedButtons, withSeparatorAdvice } from '../advice/joined-commands.js';
+import { refuseJoinedLines, withLineEndAdvice } from '../advice/line-ends.js';
+import { withNameAdvice } from '../advice/name-advice.js';
+import { refuseSecondTarget } from '../advice/note-advice.js';
+import { shortWaits } from '../advice/short-waits.js';
 import { ignoredByViews } from '../advice/views.js';
-import {
-  joinedTerms,
-  optionWarnings,
-  rangeWarnings,
-  shortWaits,
-  warningsOf,
-  wrappedCaptions,
-} from '../advice/warnings.js';
 import { optionsIn } from '../options.js';
 import { textError } from '../reasons.js';
-import type { Command, Script, Settings } from '../script.js';
+import type { Button, Command, Script, Settings } from '../script.js';
 import { isButtonLine } from './button-line.js';
 import { readButtons, refuseButtons } from './buttons.js';
 import { readCommand } from './commands.js';
@@ -30,11 +23,10 @@ export const MAX_CHARACTERS = 20_000;
 export const MAX_LINES = 200;
 /** At up to three bytes each, this is within the engine's limit for a text. */
 const MAX_LINE_LENGTH = 2_000;
+const SERVERS_LINE = /^servers\b/i;
 /** What a Markdown processor makes of blank lines, indentation, captions, comments, arrows and quotes. */
 const MARKUP =
   /<\/?(?:p|blockquote|pre|code|br|hr|em|strong|h[1-6]|[uo]l|li|a|span|div|table)(?:\s[^<>]*)?\/?>|&(?:[gl]t|amp|quot|[lr][sd]quo|nbsp|#x?[\da-f]+);/i;
-
-type Doubts = Required<Pick<Script, 'warnings' | 'ignoredGroups'>>;
 
 export function checkLength(text: string): void {
   if (text.length > MAX_CHARACTERS) throw textError('textFormTooLong', { max: MAX_CHARACTERS, got: text.length });
@@ -55,9 +47,8 @@ function readScript(text: string): Script {
   const buttons = all.filter(([, written]) => isButtonLine(written));
   const { names = [] } = declaredIn(text);
   const script: Script = { settings: {}, statements: [] };
-  const doubts: Doubts = { warnings: lineEndWarnings(text), ignoredGroups: [] };
   for (const [line, written] of lines) {
-    const read = readLine(line, written, names, doubts);
+    const read = readLine(line, written, SERVERS_LINE.test(written.normalize('NFKC')) ? [] : names);
     if ('type' in read) script.statements.push({ ...read, line });
     else {
       const repeated = Object.keys(read).find((name) => name in script.settings);
@@ -67,31 +58,33 @@ function readScript(text: string): Script {
   }
   // They are read last, so that the servers that the script adds keep their ids.
   if (buttons.length > 0)
-    script.buttons = readButtons(buttons, (line, written) => readLine(line, written, names, doubts, true));
+    script.buttons = readButtons(buttons, (line, written) => readLine(line, written, names, true));
   checkAllowLines(text, script.buttons?.[0]?.line);
   checkHideLines(text, names);
-  doubts.warnings.push(
-    ...optionWarnings(lines),
-    ...ignoredByViews(text, script.statements, names, optionsIn(text)),
-    ...wrappedCaptions(script.statements),
-    ...wrappedButtons(text, script),
-    ...shortWaits(script),
-  );
-  const joined = joinedTerms(script.statements);
-  if (joined)
-    doubts.warnings.push(
-      `line ${joined.line}: "${joined.word}" is read as one term; terms need spaces between them, as in "${joined.meant}"`,
-    );
+  refuseJoinedLines(text);
+  refuseAmbiguousOptions(new Map(lines));
+  refuseJoinedTerms(script.statements, new Map(lines));
+  refuseWrappedCaptions(script.statements);
+  refuseWrappedButtons(text, script);
+  const warnings = [...ignoredByViews(text, script.statements, names, optionsIn(text)), ...shortWaits(script)];
   // A link also starts with `#`.
   if (all.length === 0 && /[^\s\u200b]/.test(text) && !/^\s*#v\d+:/.test(text))
-    doubts.warnings.push('line 1: every line is a comment; remove the # or // before a line that should run');
+    warnings.push('line 1: every line is a comment; remove the # or // before a line that should run');
   if (names.length > 0) script.settings.names = names;
-  if (doubts.warnings.length > 0) script.warnings = doubts.warnings;
-  if (doubts.ignoredGroups.length > 0) script.ignoredGroups = doubts.ignoredGroups;
+  if (warnings.length > 0) script.warnings = warnings;
   const [first] = script.statements;
   if (first && script.settings.scenario !== undefined) throw inLine(first.line, textError('builtInExtended', {}));
   if (script.settings.scenario !== undefined) refuseAdditions(script);
   return script;
+}
+
+/**
+ * One button of a text, counted from 0, for a run whose servers have these names. It reads no other line, because the text of a
+ * published figure may no longer compile to the run that the figure has recorded.
+ */
+export function parseButton(text: string, index: number, names: readonly string[]): Button | undefined {
+  const lines = linesOf(text).filter(([, written]) => isButtonLine(written));
+  return readButtons(lines.slice(index, index + 1), (line, written) => readLine(line, written, [...names], true))[0];
 }
 
 /** Throws if a text whose run comes from elsewhere has buttons or spares. */
@@ -127,7 +120,7 @@ function checkHideLines(text: string, names: readonly string[]): void {
 
 /** What the `servers` line sets. Like any setting, it may stand below the first use of its names. */
 export function declaredIn(text: string): Settings {
-  const declaration = linesOf(text).find(([, written]) => /^servers\b/i.test(written.normalize('NFKC')));
+  const declaration = linesOf(text).find(([, written]) => SERVERS_LINE.test(written.normalize('NFKC')));
   return declaration ? (readLine(...declaration, []) as Settings) : {};
 }
 
@@ -149,13 +142,7 @@ function linesOf(text: string): [number, string][] {
   return lines;
 }
 
-function readLine(
-  number: number,
-  written: string,
-  names: string[],
-  doubts?: Doubts,
-  isInButton = false,
-): Command | Settings {
+function readLine(number: number, written: string, names: string[], isInButton = false): Command | Settings {
   const [, caption] = CAPTION.exec(written) ?? [];
   if (caption !== undefined) return caption ? { type: 'caption', text: caption } : {};
   const [, title] = TITLE.exec(written) ?? [];
@@ -166,22 +153,8 @@ function readLine(
   const known = names.length;
   try {
     const read = readCommand(line);
-    const warnings = 'key' in read ? warningsOf(read, line) : [];
-    if ('note' in read) warnings.push(...secondTargets(line));
-    const declared = 'names' in read && read.names;
-    warnings.push(...(declared ? rangeWarnings(declared, 0, line) : rangeWarnings(names, known, line)));
-    warnings.push(...keywordsAsNames(names.slice(known), line, isInButton));
-    const meant = declared && namesByCommas(line);
-    if (meant)
-      warnings.push(
-        `this is read as ${declared.length} servers: ${textError('spacesSeparateNames', { meant }).message}`,
-      );
-    const groups = 'type' in read && ignoredGroups(read, line);
-    if (groups) {
-      doubts?.ignoredGroups.push(groups);
-      warnings.push(textError('ignoredGroups', groups).message);
-    }
-    doubts?.warnings.push(...warnings.map((warning) => `line ${number}: ${warning}`));
+    if ('note' in read) refuseSecondTarget(line);
+    refuseKeywordsAsNames(names.slice(known), line);
     return read;
   } catch (error) {
     if (!(error instanceof RaftError)) throw error;

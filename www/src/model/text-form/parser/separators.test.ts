@@ -10,29 +10,6 @@ import { parse } from './parse.js';
 const read = (text: string) => parse(text.replaceAll(' / ', '\n'));
 const failureIn = async (script: string) => failureOf(await openCluster({ script }).catch((error) => error));
 
-test.each([
-  ['change B C D then heal', ['D', 'then', 'heal'], 'then'],
-  ['change B C D, heal', ['D', 'heal'], 'heal'],
-  ['add learner', ['learner'], 'learner'],
-])('%s adds its names, with a warning', (line, added, word) => {
-  for (const start of ['', 'button "B": '])
-    expect(read(`servers A B C / ${start}${line}`)).toMatchObject({
-      settings: { names: ['A', 'B', 'C', ...added] },
-      warnings: [expect.stringContaining(`line 2: "${word}" is read as the name of a new server`)],
-    });
-});
-
-test.each(['crash S2;', 'crash S2', 'crash S2; # first'])(
-  'a line indented below the button %s has a warning',
-  (own) => {
-    expect(read(`servers 3 / button "Go": ${own} /   write x = 1`)).toMatchObject({
-      buttons: [{ commands: [{ type: 'crash' }] }],
-      statements: [{ type: 'write' }],
-      warnings: [expect.stringContaining('line 3: this line is part of the script, not of the button "Go"')],
-    });
-  },
-);
-
 test.each([', ', '，', ' then ', ' and ', ' && ', ', and then '])(
   '%j between commands gets advice',
   async (separator) => {
@@ -45,13 +22,10 @@ test.each([', ', '，', ' then ', ' and ', ' && ', ', and then '])(
   },
 );
 
-test.each(['title Failover', '> At first.', 'seed 2 # why'])('one line that begins with %s has a warning', (start) => {
-  const { settings, warnings } = read(` ${start} servers 3 elect S1 write x = 1 > S1 commits. `);
-  expect(settings.servers).toBeUndefined();
-  expect(warnings).toEqual([expect.stringMatching(/lost its line ends.*fenced raft block/)]);
-});
-
 test.each([
+  ' title Failover servers 3 elect S1 write x = 1 > S1 commits. ',
+  ' > At first. servers 3 elect S1 write x = 1 > S1 commits. ',
+  ' seed 2 # why servers 3 elect S1 write x = 1 > S1 commits. ',
   ' # Failover servers 3 elect S1 > S1 leads. ',
   ' // Failover scenario figure-8 ',
   ' servers 3 elect S1 ',

@@ -1,0 +1,127 @@
+// Reads `write`, `read` and `append`. Unlike other words, a key, a value and a label keep their brackets.
+
+import type { Request } from '../script.js';
+import { type Line, nearest, QUOTE } from './line.js';
+
+const DESTINATION = ['to', 'from', 'at', 'on', 'via'];
+const AFTER_LABEL = [...DESTINATION, 'as', 'nowait', '='];
+const STARTS_QUOTED = new RegExp(`^(?:${QUOTE.source})`);
+/** A quotation mark without its partner. At the end, a single one may be an apostrophe, and one after a digit may mean inches. */
+const STRAY_QUOTE = /^["“”'‘’「]|(?<=^[^"“”「]*[^"“”「\d])["“”」]$/;
+/** A comment without a space after its sign, such as `#12`. */
+const HASH_WORD = /^(\s*#[^\s#]+)/;
+
+/** A part of a line, from `from` to before `end`. */
+interface Span {
+  from: number;
+  end: number;
+}
+
+export function readRead(line: Line): Request {
+  return withClauses({ type: 'read', key: textOf(line, takeWord(line, line.position)), value: '' }, line);
+}
+
+export function readWrite(line: Line): Request {
+  const key = takeWord(line, line.position);
+  if (line.plain[key.end - 1] === ':') key.end--;
+  const [sign] = /^[\s)\]}]*:?\s*=\s*/.exec(line.plain.slice(key.end)) ?? [];
+  if (!sign || key.from === key.end) throw line.unexpected();
+  const [operator] = /^[-+*/%]=/.exec(line.plain.slice(key.end - 1)) ?? [];
+  if (operator) throw line.error('notAnAssignment', { word: operator });
+  const from = key.end + sign.length;
+  if (line.plain[from] === '#') refuseHashWord(line, { from, end: from });
+  const value = takeWord(line, from);
+  if (/^\s+#\d/.test(line.plain.slice(value.end))) refuseHashWord(line, value);
+  return withClauses({ type: 'write', key: textOf(line, key), value: textOf(line, value) }, line);
+}
+
+export function readAppend(line: Line): Request {
+  // In `append(SET 5)`, the brackets are not part of the label.
+  const from = /^append\s+(?=[[({])/i.exec(line.plain)?.[0].length ?? line.position;
+  const words = [takeWord(line, from)];
+  while (line.next && !AFTER_LABEL.includes(line.next)) {
+    const end = words.at(-1)?.end ?? from;
+    const [gap = ''] = /^[\s,、。|)\]}]*/.exec(line.plain.slice(end)) ?? [];
+    if (line.plain[end + gap.length] === ';') throw line.error('unexpectedWord', { word: ';', example: line.example });
+    words.push(takeWord(line, end + gap.length));
+  }
+  const label = { from, end: words.at(-1)?.end ?? from };
+  const typed = line.text.slice(from, label.end);
+  if (line.next === '=' || /[=＝]/.test(typed)) throw line.error('labelWithValue', { suggestion: 'write' }, 'append');
+  refuseHashWord(line, label);
+  for (const word of words) refuseStrayQuote(line, word, label);
+  // A misspelt `nowait` would become part of the label.
+  const last = line.plain.slice(words.at(-1)?.from, label.end);
+  if (words.length > 1 && last.length > 4 && nearest(last, ['nowait']))
+    throw line.error('unexpectedWord', { word: last, example: line.example, suggestion: 'nowait' });
+  const key = words.length === 1 && STARTS_QUOTED.test(last) ? typed.slice(1, -1) : typed.replace(/\s+/g, ' ');
+  return withClauses({ type: 'write', key, value: '', isLabel: true }, line);
+}
+
+function withClauses(start: Omit<Request, 'client' | 'isLocal' | 'waits'>, line: Line): Request {
+  // The default client must not look like a server.
+  const client = ['A', 'X', 'U'].find((name) => line.idOf(name) === undefined) ?? 'client';
+  const result: Request = { ...start, client, isLocal: false, waits: true };
+  while (line.next) {
+    if (line.accept(...DESTINATION)) result.server = line.server();
+    else if (line.accept('as')) result.client = textOf(line, takeWord(line, line.position));
+    else if (line.accept('nowait')) result.waits = false;
+    else if (start.type === 'read' && line.accept('local', 'locally')) result.isLocal = true;
+    else throw line.unexpected(['to', 'from', 'as', 'nowait', 'local']);
+  }
+  return result;
+}
+
+/** Takes a text in quotes, or a word with all that it has in brackets, such as `f(a, b)`. */
+function takeWord(line: Line, from: number): Span {
+  const rest = line.plain.slice(from);
+  const length = STARTS_QUOTED.exec(rest)?.[0].length ?? wordLength(rest, line);
+  line.continueAt(from);
+  if (length === 0 || /^(#|\/\/)/.test(rest)) throw line.unexpected();
+  line.continueAt(from + length);
+  return { from, end: from + length };
+}
+
+function wordLength(text: string, line: Line): number {
+  let depth = 0;
+  for (const { 0: sign, index } of text.matchAll(/[\s=|,、;。{}[\]()]/g)) {
+    if ('([{'.includes(sign)) depth++;
+    else if (depth === 0) return index;
+    else if (')]}'.includes(sign)) depth--;
+  }
+  if (depth > 0) throw line.error('openBracket', { word: text });
+  return text.length;
+}
+
+/** A key, a value or a client's name. */
+function textOf(line: Line, span: Span): string {
+  const { from, end } = span;
+  const word = line.plain.slice(from, end);
+  if (STARTS_QUOTED.test(word)) return line.text.slice(from + 1, end - 1);
+  refuseStrayQuote(line, span, span);
+  if (!word.endsWith('.')) return word;
+  throw line.error('finalFullStop', {
+    word,
+    one: replaced(line, span, word.replace(/\.+$/, '')),
+    other: replaced(line, span, `"${word}"`),
+  });
+}
+
+/** `whole` is the value or the label that the word is in. */
+function refuseStrayQuote(line: Line, { from, end }: Span, whole: Span): void {
+  const word = line.plain.slice(from, end);
+  if (STARTS_QUOTED.test(word) || !STRAY_QUOTE.test(word)) return;
+  const text = line.text.slice(whole.from, whole.end).replace(word, () => word.replace(/^['‘’]|["“”「」]/g, ''));
+  throw line.error('strayQuote', { meant: replaced(line, whole, `"${text}"`) }, word);
+}
+
+function refuseHashWord(line: Line, { from, end }: Span): void {
+  const [hash] = HASH_WORD.exec(line.plain.slice(end)) ?? [];
+  if (!hash) return;
+  const whole = { from, end: end + hash.length };
+  const meant = replaced(line, whole, `"${line.text.slice(from, whole.end)}"`);
+  throw line.error('hashWord', { word: hash.trim(), meant });
+}
+
+const replaced = ({ text }: Line, { from, end }: Span, word: string): string =>
+  text.slice(0, from) + word + text.slice(end);
