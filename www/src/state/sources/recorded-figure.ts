@@ -15,7 +15,10 @@ import { hasEngine } from './has-engine.js';
 import { canServeFigure, prepareForFigure } from './recording-in-figure.js';
 import type { Source } from './source.js';
 
-/** Opens the recorded run if it is up to date and has all that the figure needs. Otherwise calls `openLive`. */
+/**
+ * Opens the recorded run if it is up to date and has all that the figure needs. Otherwise calls `openLive`. A run that is up to date
+ * is then replayed, since its text may compile to something else today.
+ */
 export async function openRecordedFigure(
   source: Source,
   figure: FigureOptions | null,
@@ -23,16 +26,19 @@ export async function openRecordedFigure(
 ): Promise<Run> {
   const { recorded: url, script, src, scenario, servers, preset, seed } = source;
   // With `npm run dev`, the engine may have been edited since the run was recorded.
-  const isWanted = figure !== null && !source.live && !import.meta.hot;
+  const isWanted = figure !== null && !import.meta.hot;
+  const canPlay = (run: RecordedRun) => isWanted && !source.live && canServeFigure(run, figure);
   if (!url || [script, src, scenario, servers, preset].some((given) => given !== undefined)) {
-    const loading = isWanted && (url ? loadMatchingRun(source, url) : loadBuiltInRun(source));
+    const loading = isWanted && (url ? loadMatchingRun(source, url) : !source.live && loadBuiltInRun(source));
     const run = loading && (await loading.catch((error) => fallBackToEngine(error, url || scenario)));
-    return run && canServeFigure(run, figure) ? prepareForFigure(run) : openLive(source);
+    if (run && canPlay(run)) return prepareForFigure(run);
+    const text = run && url && run.saved();
+    return text ? withDisplay(await openLive({ ...source, text }), displayOf(run)) : openLive(source);
   }
   // The recording is the only source, so there is no fallback and its errors are reported.
   const runs = await loadRuns(url);
   const run = runs.find((one) => hasRuleState(one, source.rule) && (seed === undefined || seed === one.seed));
-  if (run && isWanted && canServeFigure(run, figure)) return prepareForFigure(run);
+  if (run && canPlay(run)) return prepareForFigure(run);
   const nearest = run ?? runs[0];
   const text = (seed === undefined && nearest.saved()) || JSON.stringify(nearest.experiment);
   return withDisplay(await openLive({ ...source, text, variant: undefined }), displayOf(nearest));
