@@ -4,7 +4,6 @@ import type { ExportFormat } from './engine/formats/export.js';
 import { refetch, type WasmSource, workshopModule } from './engine/loading/module.js';
 import { engineError } from './engine/reasons.js';
 import { type Connection, connect } from './engine/worker/connection.js';
-import { type LogsAnalysis, withMixedTerms } from './engine/worker/mixed-terms.js';
 import type {
   CheckProgress,
   Exploration,
@@ -23,6 +22,7 @@ import type {
   FaultKind,
   HistoryReport,
   Level,
+  LogsAnalysis,
   ParsedHistory,
   ParseProblem,
   PlayedScenario,
@@ -39,7 +39,6 @@ export { LEVELS } from './engine/catalog/names.js';
 export { RaftError } from './engine/error.js';
 export { EXPORT_FORMATS, type ExportFormat } from './engine/formats/export.js';
 export type { WasmSource } from './engine/loading/module.js';
-export type { LogsAnalysis, LogsWarning, LogsWarningReason } from './engine/worker/mixed-terms.js';
 export type {
   CheckProgress,
   Exploration,
@@ -64,6 +63,7 @@ export type {
   Level,
   LineKind,
   LineReading,
+  LogsAnalysis,
   LogsHistory,
   OperationLocation,
   Overwrite,
@@ -303,7 +303,7 @@ export class Workshop {
   async analyzeLogs(text: string, options: LogsOptions & Hooks = {}): Promise<LogsAnalysis> {
     const [rest, hooks] = split(options);
     const { budget } = shapes.analyzing(rest, 'options');
-    return withMixedTerms(await this.#run('logs', { text: shapes.text(text, 'text'), budget }, hooks), text);
+    return this.#run('logs', { text: shapes.text(text, 'text'), budget }, hooks);
   }
 
   /** Stops the worker. Pending and later calls reject with code `disposed`. */

@@ -8,6 +8,7 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread;
 use std::time::Duration;
 
+use encoding_rs::Encoding;
 use raft_sim::consistency::{
     Counts, DEFAULT_BUDGET, Expected, Hint, History, HistoryFile, Level, Model, ReadOptions, Value, Verdict,
 };
@@ -69,17 +70,17 @@ pub(super) fn run(args: &Args) -> ExitCode {
 /// Checks a file, prints its verdicts and returns its exit code.
 fn check(path: &Path, options: &Args) -> u8 {
     let name = input::name(path);
-    let file = match read(path, options) {
-        Ok(file) => file,
-        Err(error) if options.json => {
+    read(path, options).and_then(|file| report(&name, &file, options)).unwrap_or_else(|error| {
+        if options.json {
             println!("{}", json!({ "file": name, "error": error }));
-            return BAD_INPUT;
-        }
-        Err(error) => {
+        } else {
             eprintln!("{name}: {error}");
-            return BAD_INPUT;
         }
-    };
+        BAD_INPUT
+    })
+}
+
+fn report(name: &str, file: &HistoryFile, options: &Args) -> Result<u8, SimError> {
     let (history, counts) = (file.history(), file.history().counts());
     for warning in file.warnings().iter().filter(|_| !options.json) {
         eprintln!("{name}: warning: {warning}");
@@ -89,16 +90,16 @@ fn check(path: &Path, options: &Args) -> u8 {
     for level in &options.levels {
         let verdict = with_progress(&format!("{name}: {}", level.name()), counts.operations, |progress| {
             file.check(*level, &decided, options.budget, progress)
-        });
+        })?;
         code = match (&verdict, code) {
             (Verdict::Violated(_), _) | (_, VIOLATED) => VIOLATED,
             (Verdict::Exhausted { .. }, _) | (_, EXHAUSTED) => EXHAUSTED,
             _ => 0,
         };
         if options.json {
-            reports.push(as_json(&file, *level, &verdict, options));
+            reports.push(as_json(file, *level, &verdict, options));
         } else {
-            println!("{name}: {}", as_text(&file, counts, *level, &verdict, options));
+            println!("{name}: {}", as_text(file, counts, *level, &verdict, options));
         }
         if let Some(surprise) = surprise(history, *level, &verdict) {
             as_expected = false;
@@ -129,11 +130,16 @@ fn check(path: &Path, options: &Args) -> u8 {
             })
         );
     }
-    code
+    Ok(code)
 }
 
 fn read(path: &Path, options: &Args) -> Result<HistoryFile, SimError> {
-    let bytes = input::read_bytes(path, limits::MAX_HISTORY_BYTES).map_err(|error| {
+    // The reader of histories takes UTF-8, and knows which lines of a log may hold other bytes.
+    let as_utf8 = |bytes: Vec<u8>| match Encoding::for_bom(&bytes) {
+        Some(_) => input::decode(&bytes).map(String::into_bytes),
+        None => Ok(bytes),
+    };
+    let bytes = input::read_bytes(path, limits::MAX_HISTORY_BYTES).and_then(as_utf8).map_err(|error| {
         let is_too_large = error.kind() == ErrorKind::FileTooLarge;
         SimError::new(if is_too_large { ErrorCode::TooLarge } else { ErrorCode::InvalidHistory }, error.to_string())
     })?;
@@ -162,7 +168,7 @@ fn hints(file: &HistoryFile, verdict: &Verdict) -> Vec<String> {
 }
 
 /// Runs a check while another thread shows its progress, so that a long search on one key is visible too.
-fn with_progress(title: &str, total: usize, check: impl FnOnce(&dyn Fn(usize)) -> Verdict) -> Verdict {
+fn with_progress<T>(title: &str, total: usize, check: impl FnOnce(&dyn Fn(usize)) -> T) -> T {
     let done = &AtomicUsize::new(0);
     thread::scope(|scope| {
         // Dropped at the end of this closure, which stops the thread.

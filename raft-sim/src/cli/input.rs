@@ -5,6 +5,8 @@ use std::fs::File;
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
+use raft_sim::reasons;
+
 /// Enough of the text form's commands to recognize it.
 const TEXT_FORM_COMMANDS: [&str; 12] =
     ["servers", "scenario", "elect", "timeout", "write", "read", "partition", "isolate", "crash", "rule", "wait", ">"];
@@ -35,13 +37,12 @@ pub(super) fn text_form_error(text: &str) -> Option<String> {
     Some(format!("line {line}: {TEXT_FORM}"))
 }
 
-/// Reads UTF-8, or UTF-16 with a byte order mark. More than `max_bytes` is [`ErrorKind::FileTooLarge`]; the limit also holds
-/// for pipes, whose size is not known in advance.
+/// Reads a text of at most `max_bytes`.
 pub(super) fn read(path: &Path, max_bytes: usize) -> io::Result<String> {
-    decode_utf8(read_bytes(path, max_bytes)?)
+    decode(&read_bytes(path, max_bytes)?)
 }
 
-/// As [`read`], but what should be UTF-8 is not validated.
+/// More than `max_bytes` is [`ErrorKind::FileTooLarge`]. The limit also holds for pipes, whose size is not known in advance.
 pub(super) fn read_bytes(path: &Path, max_bytes: usize) -> io::Result<Vec<u8>> {
     let too_large = || io::Error::new(ErrorKind::FileTooLarge, format!("more than {max_bytes} bytes, the size limit"));
     let limit = max_bytes as u64;
@@ -60,54 +61,14 @@ pub(super) fn read_bytes(path: &Path, max_bytes: usize) -> io::Result<Vec<u8>> {
     if bytes.len() > max_bytes {
         return Err(too_large());
     }
-    if let Some(format) = compression_of(&bytes) {
-        let message = format!("the file is compressed ({format}); decompress it first");
-        return Err(io::Error::new(ErrorKind::InvalidData, message));
-    }
-    match bytes.as_slice() {
-        [0xFF, 0xFE, rest @ ..] => decode_utf16(rest, u16::from_le_bytes).map(String::into_bytes),
-        [0xFE, 0xFF, rest @ ..] => decode_utf16(rest, u16::from_be_bytes).map(String::into_bytes),
-        _ => Ok(bytes),
-    }
+    Ok(bytes)
 }
 
-/// The format in which a file is compressed, by its first bytes.
-fn compression_of(bytes: &[u8]) -> Option<&'static str> {
-    match bytes {
-        [0x1f, 0x8b, ..] => Some("gzip"),
-        [b'P', b'K', 3, 4, ..] => Some("zip"),
-        [0x28, 0xb5, 0x2f, 0xfd, ..] => Some("zstd"),
-        [0xfd, b'7', b'z', b'X', b'Z', ..] => Some("xz"),
-        // The digit is the compression level.
-        [b'B', b'Z', b'h', b'1'..=b'9', block @ ..] if block.starts_with(b"1AY&SY") => Some("bzip2"),
-        _ => None,
+/// Decodes UTF-8, or the encoding of a byte order mark.
+pub(super) fn decode(bytes: &[u8]) -> io::Result<String> {
+    let (text, _, is_malformed) = encoding_rs::UTF_8.decode(bytes);
+    if is_malformed || text.contains('\0') {
+        return Err(io::Error::new(ErrorKind::InvalidData, reasons::not_text()));
     }
-}
-
-fn decode_utf8(bytes: Vec<u8>) -> io::Result<String> {
-    let mut text = String::from_utf8(bytes).map_err(|error| {
-        let offset = error.utf8_error().valid_up_to();
-        invalid(&error.as_bytes()[..offset], &format!("UTF-8 at byte {offset}; save the file as UTF-8"))
-    })?;
-    // Some editors begin a file with a byte order mark.
-    if text.starts_with('\u{feff}') {
-        text.remove(0);
-    }
-    Ok(text)
-}
-
-fn decode_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> io::Result<String> {
-    let (pairs, odd) = bytes.as_chunks();
-    let mut text = String::with_capacity(pairs.len());
-    for character in char::decode_utf16(pairs.iter().copied().map(unit)) {
-        let character = character.map_err(|_| invalid(text.as_bytes(), "UTF-16"))?;
-        text.push(character);
-    }
-    if odd.is_empty() { Ok(text) } else { Err(invalid(text.as_bytes(), "UTF-16: the last character is incomplete")) }
-}
-
-/// The error for bad bytes that follow `valid`.
-fn invalid(valid: &[u8], what: &str) -> io::Error {
-    let line = valid.split(|&byte| byte == b'\n').count();
-    io::Error::new(ErrorKind::InvalidData, format!("line {line}: invalid {what}"))
+    Ok(text.into_owned())
 }

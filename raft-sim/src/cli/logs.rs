@@ -39,12 +39,6 @@ pub(super) fn run(args: &Args) -> CliResult {
     } else {
         println!("{text}");
     }
-    // JSON on stderr must stay parseable, and it has the warnings.
-    if !(args.json && out.is_some_and(input::is_stdio)) {
-        for warning in &analysis.warnings {
-            eprintln!("raft-sim: warning: {warning}");
-        }
-    }
     match (&analysis.reachability, out) {
         (_, None) => {}
         (Reachability::Reachable { history }, _) => {

@@ -204,7 +204,7 @@ fn json_reports_agree_with_the_text() {
     assert!(json(&replayed)["divergence"]["expected"].is_string());
 }
 
-/// Goal: files saved by Windows tools are read, and broken encodings are reported with their line.
+/// Goal: files saved by Windows tools are read.
 #[test]
 fn utf_16_is_read() {
     let scenario =
@@ -215,33 +215,26 @@ fn utf_16_is_read() {
         let bytes: Vec<_> = scenario.encode_utf16().flat_map(to_bytes).collect();
         assert_eq!(pipe("run -", &bytes).stdout, expected.stdout);
     }
-    for (bytes, error) in [
-        (&b"\xff\xfe\n\0\0\xd8"[..], "line 2: invalid UTF-16"),
-        (b"\xff\xfe{", "line 1: invalid UTF-16"),
-        (b"\n\n\xc3(", "line 3: invalid UTF-8"),
-    ] {
-        assert!(pipe("run -", bytes).stderr.contains(error), "{error}");
-    }
 }
 
-/// Goal: every command says that its input is compressed, and does not blame its contents.
+/// Goal: every command says how to save a file in another encoding, or a compressed one, and does not blame its contents.
 #[test]
-fn a_compressed_file_is_named_as_such() {
-    let files: [(&[u8], &str); 7] = [
-        (b"\x1f\x8b\x08\0\0\0\0\0\0\x03", "gzip"),
-        (b"PK\x03\x04\x14\0", "zip"),
-        (b"\x28\xb5\x2f\xfd\x04\x58", "zstd"),
-        (b"\xfd7zXZ\0", "xz"),
-        (b"BZh11AY&SY\xc1", "bzip2"),
-        (b"BZh51AY&SY\xc1", "bzip2"),
-        (b"BZh91AY&SY\xc1", "bzip2"),
+fn what_is_not_text_is_refused_with_the_remedy() {
+    let files: [&[u8]; 8] = [
+        b"A elei\xe7\xe3o",
+        b"\xef\xbb\xbfS1: 1\n\n\n\xff",
+        b"\xff\xfe\n\0\0\xd8",
+        b"\xff\xfe{",
+        b"{\0}\0",
+        b"\x1f\x8b\x08\0\0\0\0\0\0\x03",
+        b"PK\x03\x04\x14\0",
+        b"BZh91AY&SY\xc1",
     ];
-    for (bytes, format) in files {
-        for line in ["check -", "run -", "replay -"] {
+    for bytes in files {
+        for line in ["check -", "run -", "replay -", "logs -"] {
             let outcome = pipe(line, bytes);
-            let said = outcome.stdout + &outcome.stderr;
-            assert!(said.contains(&format!("compressed ({format})")), "{line}: {said}");
-            assert_eq!(outcome.code, pipe(line, b"\x01").code, "{line}");
+            assert!(outcome.stderr.contains("save it as UTF-8, or decompress it"), "{line}: {}", outcome.stderr);
+            assert_eq!(outcome.code, 2, "{line}");
         }
     }
 }
@@ -347,8 +340,8 @@ fn the_text_form_is_refused_with_a_remedy() {
 }
 
 #[test]
-fn check_names_the_option_for_knossos_and_reads_other_encodings() {
-    let history = b"0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read nil\n; \xbd\xe1\n";
+fn check_names_the_option_for_knossos() {
+    let history = b"0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read nil\n";
     let strict = pipe("check -", history);
     assert!(strict.code == 1 && strict.stdout.contains("--nil-matches-any"), "{}{}", strict.stdout, strict.stderr);
     assert_eq!(pipe("check - --nil-matches-any", history).code, 0);

@@ -250,15 +250,15 @@ impl Judging {
     }
 
     /// Checks the next level. Returns `false` if none was left.
-    pub fn advance(&mut self) -> bool {
+    pub fn advance(&mut self) -> JsResult<bool> {
         let levels = self.only.as_ref().map_or(&Level::ALL[..], std::slice::from_ref);
-        let Some(&level) = levels.get(self.verdicts.len()) else { return false };
+        let Some(&level) = levels.get(self.verdicts.len()) else { return Ok(false) };
         let verdict = match &self.source {
-            Source::File(file) => file.check(level, &self.verdicts, self.budget, &|_| {}),
+            Source::File(file) => file.check(level, &self.verdicts, self.budget, &|_| {}).map_err(thrown)?,
             Source::Recording { history, .. } => level.check_after(&self.verdicts, history, self.budget),
         };
         self.verdicts.push((level, verdict));
-        true
+        Ok(true)
     }
 
     /// What was found so far.

@@ -170,7 +170,7 @@ test('five logs are entered, analyzed, and their history is opened', { tags: 'qu
   await analyze('Logs:\nS1: 1\nS2: 1');
   await expect.poll(result).toMatch(/Read 2 servers.*Skipped the title on line 1: Logs:/s);
   await analyze('S1: 1\nS2: 1\ncrashed: 1');
-  await expect.poll(result).toMatch(/Read 3 servers.*Check line 3: “crashed: 1” was read as a server/s);
+  await expect.poll(result).toContain('line 3: "crashed: 1" is not named like the other servers');
   await expect.poll(() => faults(page)).toEqual([]);
   await analyze('S1: 1 1 3\nS2: 1 2 3\nS3: 1');
   await expect.poll(result).toContain('Impossible by Log Matching');

@@ -234,7 +234,7 @@ impl History {
     }
 
     fn read(text: &str, format: Option<FileFormat>) -> Result<Self, SimError> {
-        HistoryFile::read(text, format, &ReadOptions::default()).map(|file| file.history)
+        HistoryFile::read(text, format, &ReadOptions::default())?.into_history()
     }
 
     /// Counts its operations and keys.

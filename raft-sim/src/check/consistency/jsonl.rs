@@ -1,11 +1,10 @@
 //! Histories as JSON lines.
 
-use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use serde_json::Value as Json;
 
-use super::file::{FileFormat, HistoryFile, Location, ReadOptions};
+use super::file::{HistoryFile, Location, ReadOptions};
 use super::history::{Act, Expected, History, Ids, Model, Operation, Status, check, check_length};
 use super::quick::{self, Keys};
 use super::value::{Value, quoted};
@@ -43,13 +42,7 @@ pub(super) fn parse(text: &str, options: &ReadOptions) -> Result<HistoryFile, Si
         history.operations.push(operation);
         locations.push(Location::on_line(at));
     }
-    Ok(HistoryFile {
-        history,
-        format: FileFormat::Jsonl,
-        locations,
-        warnings: Vec::new(),
-        client_names: BTreeMap::new(),
-    })
+    Ok(HistoryFile::of_jsonl(history, locations))
 }
 
 /// The lines of a text that are not empty, each with its number, from 0.

@@ -27,9 +27,7 @@ use serde::Serialize;
 pub use elections::{Candidacy, CastVote, Overwrite, VoteReason};
 pub use history::LogsHistory;
 pub use impossible::Impossibility;
-pub use parse::{
-    LineKind, LineReading, LogsWarning, LogsWarningReason, ParseError, ParseProblem, SkippedKind, SkippedText,
-};
+pub use parse::{LineKind, LineReading, ParseError, ParseProblem, SkippedKind, SkippedText};
 pub use plan::Leadership;
 
 /// Most servers.
@@ -51,7 +49,6 @@ pub struct Logs {
     servers: Vec<ServerLog>,
     skipped: Vec<SkippedText>,
     lines: Vec<LineReading>,
-    warnings: Vec<LogsWarning>,
 }
 
 /// The log of one server.
@@ -79,8 +76,6 @@ pub struct LogsAnalysis {
     pub skipped: Vec<SkippedText>,
     /// How each line that is not blank was read.
     pub lines: Vec<LineReading>,
-    /// The lines that may mean something else, in the order of the text. Show them with the results.
-    pub warnings: Vec<LogsWarning>,
     /// The votes that a candidate needs.
     pub majority: usize,
     /// For each server, what happens if it is the next candidate. Empty if the terms in a log decrease: no server starts
@@ -152,11 +147,6 @@ impl Logs {
         &self.lines
     }
 
-    /// The lines that may mean something else, in the order of the text.
-    pub fn warnings(&self) -> &[LogsWarning] {
-        &self.warnings
-    }
-
     /// Analyzes the logs. The search for a history visits at most `budget` states.
     pub fn analyze(&self, budget: u64) -> LogsAnalysis {
         let logs: Vec<&[u64]> = self.servers.iter().map(|log| log.terms.as_slice()).collect();
@@ -173,7 +163,6 @@ impl Logs {
             logs: self.servers.clone(),
             skipped: self.skipped.clone(),
             lines: self.lines.clone(),
-            warnings: self.warnings.clone(),
             majority: majority(logs.len()),
             elections: elections::candidacies(&logs).unwrap_or_default(),
             safe_prefix,

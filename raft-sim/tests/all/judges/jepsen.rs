@@ -16,7 +16,7 @@ fn parse(text: &str) -> Result<HistoryFile, SimError> {
 }
 
 fn verdict(file: &HistoryFile) -> Verdict {
-    file.check(Level::Linearizable, &[], DEFAULT_BUDGET, &|_| {})
+    file.check(Level::Linearizable, &[], DEFAULT_BUDGET, &|_| {}).unwrap()
 }
 
 /// An operation of process 0 on two lines, with these fields in its invocation and in its completion.
@@ -126,10 +126,22 @@ fn all_of_edn_is_read() {
 fn what_could_change_the_verdict_is_refused_by_name() {
     let write = echoed(":f :write :value 1");
     let table = [
+        (echoed(":f :write :data 1") + &echoed(":f :read :data 7"), "line 1: :data", "in :value"),
+        (write.clone() + &operation(":f :read", ":f :read :data 7"), "line 4: :data", "in :value"),
         (
-            echoed(":f :write :k 1 :value 1") + &echoed(":f :write :k 2 :value 1"),
-            "line 3: :k",
-            "could change the verdict",
+            write.clone() + &operation(":f :read :value nil", ":f :read :value nil :data 7"),
+            "line 4: :data",
+            "in :value",
+        ),
+        (operation(":f :write :value 1", ":f :read").replace(":ok", ":fail"), "line 2: :f", "another function"),
+        (write.clone() + &echoed(":f :incr").replace(":process 0", ":process :bob"), "line 3: :f", "counter"),
+        (History::new("empty", Model::Kv).to_jsonl(), "line 1", "no client operations"),
+        (History::new("empty", Model::Kv).to_edn(), "line 1", "no client operations"),
+        ("{:process :nemesis :type :info :f :start}".into(), "line 1", "no client operations"),
+        (
+            "INFO jepsen.util - 0 :invoke :read nil\nINFO jepsen.db - restarted\n0 :ok :read 7".into(),
+            "line 3",
+            "no log prefix",
         ),
         (echoed(":f :cas :from 1 :to 2"), "line 1: :from", "could change the verdict"),
         (operation(":f :read", ":f :read :value nil :result 3"), "line 2: :result", "could change the verdict"),
@@ -193,13 +205,53 @@ fn what_could_change_the_verdict_is_refused_by_name() {
     }
 }
 
+/// Whether a text is linearizable, or the place of its error.
+fn outcome(text: &str) -> Result<bool, String> {
+    let checked = parse(text).and_then(|file| file.check(Level::Linearizable, &[], DEFAULT_BUDGET, &|_| {}));
+    assert!(checked.is_ok() || History::parse(text).is_err(), "{text}");
+    checked.map(|verdict| verdict.holds()).map_err(|error| error.path.unwrap())
+}
+
+/// Goal: the logs of two clients, one after the other, get a verdict only if `:time` gives the same one as the lines.
 #[test]
-fn what_is_skipped_or_assumed_gives_a_warning() {
-    let fault = "{:process :partitioner :type :info :f :start}\n";
-    let file = parse(&(operation(":f :write :value 1 :time 5 :shard 2", ":f :write :time 4 :node 1") + fault)).unwrap();
-    let expected =
-        [":time decreases on line 2; the order of the lines is used, not :time", "skipped unknown fields: \"shard\""];
-    assert_eq!(file.warnings(), expected);
+fn a_verdict_that_depends_on_the_order_is_refused() {
+    for clock in ["?", "0.?5", "\"2025-03-01T10:00:0?Z\""] {
+        let timed = |process: u8, fields: &str, times: [u8; 2]| {
+            let [call, end] = times.map(|time| format!("{fields} :time {}", clock.replace('?', &time.to_string())));
+            operation(&call, &end).replace(":process 0", &format!(":process {process}"))
+        };
+        let write = timed(0, ":f :write :value 1", [3, 6]);
+        let read = |value: &str, times| timed(1, &format!(":f :read :value {value}"), times);
+        let refused = Err("line 3: :time".to_owned());
+        // A stale read that the lines hide, and two correct reads that they make look wrong.
+        assert_eq!(outcome(&(read("nil", [7, 8]) + &write)), refused, "{clock}");
+        assert_eq!(outcome(&(read("1", [7, 8]) + &write)), refused, "{clock}");
+        assert_eq!(outcome(&(read("1", [4, 5]) + &write)), refused, "{clock}");
+        let renamed = (read("nil", [7, 8]) + &write).replace(":time", ":timestamp");
+        assert_eq!(outcome(&renamed), Err("line 3: :timestamp".to_owned()), "{clock}");
+        // Both orders agree.
+        assert_eq!(outcome(&(write.clone() + &read("1", [5, 8]))), Ok(true), "{clock}");
+        assert_eq!(outcome(&(read("7", [7, 8]) + &write)), Ok(false), "{clock}");
+    }
+}
+
+#[test]
+fn a_verdict_that_depends_on_an_unknown_field_being_the_key_is_refused() {
+    let named = |f: &str, name: &str, value: u8| echoed(&format!(":f :{f} :name :{name} :value {value}"));
+    let write = named("write", "a", 1);
+    let refused = Err("line 3: :name".to_owned());
+    assert_eq!(outcome(&(write.clone() + &named("read", "b", 1))), refused);
+    assert_eq!(outcome(&(write.clone() + &named("read", "b", 1)).replace(":value", ":key 1 :value")), refused);
+    assert_eq!(outcome(&[write.clone(), named("write", "b", 2), named("read", "a", 1)].concat()), refused);
+    assert_eq!(outcome(&[write.clone(), named("write", "b", 2), named("read", "b", 2)].concat()), Ok(true));
+    assert_eq!(outcome(&(write.clone() + &named("read", "b", 7))), Ok(false));
+    // A field that differs in every operation of a longer history is an id.
+    let reads: String = (0..20).map(|id| named("read", &format!("id{id}"), 1)).collect();
+    assert_eq!(outcome(&(write + &reads)), Ok(true));
+    let json = r#"{"process":0,"type":"invoke","f":"write","name":"a","value":1}
+        {"process":1,"type":"invoke","f":"read","name":"b"}
+        {"process":1,"type":"ok","f":"read","name":"b","value":1}"#;
+    assert_eq!(outcome(json), Err("line 2: name".to_owned()));
 }
 
 #[test]
@@ -239,24 +291,21 @@ fn the_edn_of_the_first_release_is_read() {
     assert!(verdict(&file).holds() && file.warnings().is_empty());
 }
 
-/// Goal: what release 172bb09 rightly accepted holds, with a warning about what was assumed.
+/// Goal: what has one sensible meaning is read, with a warning if a field was skipped or is missing.
 #[test]
-fn what_the_first_release_accepted_is_read() {
+fn harmless_irregularities_are_read() {
     let write = echoed(":f :write :value 1");
     let nemesis = |name: &str, f: &str| echoed(f).replace(":process 0", &format!(":process {name}"));
+    let served = |value: &str| operation(":f :read", &format!(":f :read :value {value} :by \"n1\""));
     let table = [
-        (History::new("empty", Model::Kv).to_jsonl(), 0, "no client operations"),
-        (History::new("empty", Model::Kv).to_edn(), 0, "no client operations"),
-        ("{:process :nemesis :type :info :f :start}".into(), 0, "no client operations"),
-        (write.clone() + &nemesis(":disk-nemesis", ":f :fill"), 1, "not clients: \"disk-nemesis\""),
-        (write.clone() + &nemesis(":file-nemesis", ":f :delete :value \"wal\""), 1, "not clients"),
-        (nemesis(":members", ":f :remove :value \"n1\"") + &write, 1, "not clients: \"members\""),
-        (write.clone() + "{:process :setup :note \"done\"}", 1, "not clients"),
-        (echoed(":f :read") + &write, 2, "missing :value was read as nil, first on line 2"),
-        (echoed(":f :write") + &echoed(":f :read :value nil :from \"n1\""), 2, "missing :value"),
-        (echoed(":f :write :value 1 :time 9") + &echoed(":f :read :value 1 :time 2"), 2, "on line 4"),
-        (echoed(":f :write :value 1 :path \"/a\"").repeat(2), 2, "unknown fields: \"path\""),
-        (operation(":f :write :value 1", ":f :crash").replace(":ok", ":info"), 1, "another :f"),
+        (write.clone() + &nemesis(":disk-nemesis", ":f :fill"), 1, ""),
+        (write.clone() + &nemesis(":file-nemesis", ":f :delete :value \"wal\""), 1, ""),
+        (write.clone() + "{:process :partitioner :type :info :f :start}", 1, ""),
+        (echoed(":f :read") + &write, 2, "a missing :value was read as nil, first on line 2"),
+        (echoed(":f :read :value nil :from \"n1\""), 1, "skipped unknown fields: \"from\""),
+        (served("nil") + &write + &served("1"), 3, "skipped unknown fields: \"by\""),
+        (echoed(":f :write :value 1 :path \"/a\"").repeat(2), 2, "skipped unknown fields: \"path\""),
+        (operation(":f :write :value 1", ":f :crash").replace(":ok", ":info"), 1, ""),
         (operation(":f :delete :value [1 nil]", ":f :delete :value [1 7]"), 1, ""),
         (echoed(":f :append :value \"a\"") + &operation(":f :append :value \"b\"", ":f :append :value \"ab\""), 2, ""),
         (write.replace('{', "#Op{"), 1, ""),
@@ -264,7 +313,7 @@ fn what_the_first_release_accepted_is_read() {
     for (text, operations, warning) in table {
         let file = parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         assert!(verdict(&file).holds() && file.history().operations.len() == operations, "{text}");
-        assert!(file.warnings().join("\n").contains(warning), "{text}\n{:?}", file.warnings());
+        assert_eq!(file.warnings().join("\n"), warning, "{text}");
         assert_eq!(History::parse(&text).as_ref(), Ok(file.history()));
     }
 }
@@ -276,14 +325,14 @@ fn a_report_at_the_end_of_a_log_may_repeat_events() {
     assert!(file.warnings()[0].contains("without a log prefix"));
 }
 
-/// Goal: bytes of another encoding neither stop the check nor make two values equal.
 #[test]
-fn stray_bytes_are_read() {
-    let read = |bytes: &[u8]| HistoryFile::parse_bytes(bytes, &ReadOptions::default()).unwrap();
-    let file = read(&[b"\xbf\xaa\xca\xbc\n", LOG.as_bytes()].concat());
-    assert!(verdict(&file).holds() && file.warnings()[0].ends_with("line 1"));
-    let stale = b"0 :invoke :write \"\xb0\xa1\"\n0 :ok :write nil\n0 :invoke :read nil\n0 :ok :read \"\xb0\xa2\"";
-    assert!(!verdict(&read(stale)).holds());
+fn a_log_may_hold_other_bytes_outside_its_operations() {
+    let read = |parts: &[&[u8]]| HistoryFile::parse_bytes(&parts.concat(), &ReadOptions::default());
+    let (log, stray) = (LOG.as_bytes(), &b"\xbf\xaa\xca\xbc\0\n"[..]);
+    assert_eq!(read(&[stray, log]).unwrap().history(), parse(LOG).unwrap().history());
+    let in_value = read(&[log, b"INFO jepsen.util - 5 :invoke :write [\"x\" \"\xb0\xa1\"]"]).unwrap_err();
+    assert!(in_value.to_string().starts_with("line 16: the file is not UTF-8"), "{in_value}");
+    assert!(read(&[b"; ", stray, EDN.as_bytes()]).unwrap_err().message.contains("save it as UTF-8"));
 }
 
 #[test]

@@ -37,6 +37,8 @@ fn exit_codes_are_verdicts() {
         ("starts-at-zero.edn --initial 0.5", 2),
         ("starts-at-zero.edn --model kv-append", 2),
         ("starts-at-zero.edn --model queue", 2),
+        ("joined-logs.edn", 2),
+        ("joined-logs.edn --json", 2),
         ("bad.jsonl", 2),
         ("bad.jsonl stale-read.jsonl", 2),
         ("no-such-file.jsonl", 2),
@@ -66,6 +68,7 @@ fn verdicts_are_printed() {
     let (_, out, _) = check("named-processes.edn");
     assert!(out.contains("lines 7 and 8, :index 25 and 26: client bob reads 1 from r"), "{out}");
     assert!(check("starts-at-zero.edn").1.contains("pass --initial 0"));
+    assert!(check("joined-logs.edn").2.starts_with("joined-logs.edn: line 4: :time: "));
     let (_, _, err) = check("bad.jsonl");
     assert!(err.contains("bad.jsonl: line 2: return: it returned at 4, before its call at 5"), "{err}");
     let (_, out, _) = check("split-brain.edn --json --level all");

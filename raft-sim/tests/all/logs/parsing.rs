@@ -16,7 +16,7 @@ fn names_are_kept_and_numbers_decide_the_order() {
     };
     assert_eq!(names("s2: 2\nS1 1"), ["1 S1", "2 s2"]);
     assert_eq!(read("s2: 2\nS1 1"), [[1], [2]]);
-    assert_eq!(names("leader 1; (a); b) 1; (1); 节点五：１"), ["1 leader", "2 (a)", "3 b)", "4 S4", "5 节点五"]);
+    assert_eq!(names("leader 1; (a); b) 1; (c) 1; 节点五：１"), ["1 leader", "2 (a)", "3 b)", "4 (c)", "5 节点五"]);
     assert_eq!(names("S0: 1; S1: 1"), ["1 S0", "2 S1"]);
 }
 
@@ -44,10 +44,14 @@ fn errors_name_the_line() {
 fn typed(dice: &mut Dice) -> (Vec<Vec<u64>>, String) {
     let mut text = dice.pick(&["", "\u{feff}", "# logs\n"]).to_owned();
     let mut logs = Vec::new();
+    let has_names = dice.below(5) > 0;
     for server in 1..=1 + dice.below(MAX_SERVERS as u64) {
         let log: Vec<_> = (0..dice.below(MAX_ENTRIES as u64 + 1)).map(|_| 1 + dice.below(MAX_TERM)).collect();
-        let name = dice.pick(&["S?: ", "s? = ", "S? ", "(?) ", "?) ", "?:", "节点?：", "（s?）", "  server ?:\t", ""]);
+        let name = dice.pick(&["S?: ", "s? = ", "S? ", "(?) ", "?) ", "?:", "节点?：", "（s?）", "  server ?:\t"]);
+        let name = if has_names { name } else { "" };
         let (open, close) = dice.pick(&[("", ""), ("[", "]"), ("( ", " )"), ("【", "】"), ("[", "],"), ("{", "}")]);
+        // Without brackets, `112` alone may be three terms.
+        let (open, close) = if log.len() == 1 && open.is_empty() { ("[", "]") } else { (open, close) };
         let words: Vec<_> = log.iter().map(u64::to_string).collect();
         let mut list = words.join(dice.pick(&[" ", ",", ", ", "\t", "，", "、", " | ", "\u{3000}"]));
         if log.is_empty() && (open.is_empty() || dice.below(2) == 0) {

@@ -42,7 +42,11 @@ fn the_exit_code_tells_the_verdict() {
     for (arguments, code, message) in [
         (&["logs", "1 3; 2 3"][..], 1, "contradict Log Matching"),
         (&["logs", "S1: 1\nS2: x"], 2, "line 2: \"x\" is not a term"),
-        (&["logs", "S1: 112\nS2: 11\nS3: 1"], 1, "terms need spaces"),
+        (
+            &["logs", "S1: 112\nS2: 11\nS3: 1"],
+            2,
+            "line 1: 112 may be several terms or one; write \"1 1 2\" or \"[112]\"",
+        ),
         (&["logs", "// S1: 5 6 7\n// S2: 5 8"], 2, "every line is a comment"),
         (&["logs", "missing1"], 2, "missing1: "),
         (&["logs", "1 2; 1", "--budget", "0"], 3, "within 0 states"),
@@ -64,19 +68,4 @@ fn skipped_text_is_named() {
     }
     let report: serde_json::Value = serde_json::from_str(&raft_sim(&["logs", text, "--json"], "").1).unwrap();
     assert_eq!(report["skipped"][0], serde_json::json!({ "line": 1, "kind": "title", "text": "Logs:" }));
-}
-
-#[test]
-fn a_doubt_is_a_warning_on_stderr_and_in_the_json() {
-    let text = "S1: 1\nS2: 1\ncrashed: 1";
-    let (code, _, stderr) = raft_sim(&["logs", text], "");
-    assert_eq!(code, 0);
-    assert!(stderr.starts_with("raft-sim: warning: line 3: \"crashed: 1\" was read as a server"), "{stderr}");
-    assert_eq!(raft_sim(&["logs", text, "--json"], "").2, stderr);
-    assert_eq!(raft_sim(&["logs", "S1: 1\nS2: 1"], "").2, "");
-
-    let report = raft_sim(&["logs", text, "--json", "--out", "-"], "").2;
-    let report: serde_json::Value = serde_json::from_str(&report).unwrap();
-    assert_eq!(report["warnings"], serde_json::json!([{ "line": 3, "reason": "unusualName", "text": "crashed: 1" }]));
-    assert_eq!(report["lines"][2], serde_json::json!({ "line": 3, "kind": "server", "text": "crashed: 1" }));
 }

@@ -3,7 +3,7 @@
 //! Each function returns whether the input was accepted.
 
 use raft_sim::export::Trace;
-use raft_sim::judge::{HistoryFile, Level, ReadOptions, Value};
+use raft_sim::judge::{HistoryFile, Level, ReadOptions, Value, Verdict};
 use raft_sim::logs::{Logs, MAX_ENTRIES, MAX_SERVERS, MAX_TERM};
 use raft_sim::{Action, Condition, ExplorerConfig, IncrementalParser, Recording, Scenario, strip_jsonc};
 
@@ -21,7 +21,7 @@ pub(crate) fn history(text: &str) -> bool {
     let lines = 1..=text.split(['\n', '\r']).count() as u32;
     let located = file.operations().filter(|(_, at)| lines.contains(&at.line));
     assert_eq!(located.count(), file.history().operations.len(), "{text}");
-    if let Some(conflict) = file.check(Level::Linearizable, &[], 1_000, &|_| {}).conflict() {
+    if let Ok(Verdict::Violated(conflict)) = file.check(Level::Linearizable, &[], 1_000, &|_| {}) {
         assert!(conflict.operations.iter().all(|id| file.locate(&[*id]).len() == 1), "{text}");
     }
     true

@@ -1,6 +1,7 @@
 // Given logs through the workshop. The analysis itself is tested in raft-sim.
 
 import { afterAll, expect, test } from 'vitest';
+import { givenLogs } from '../../i18n/zh/given-logs.js';
 import { type LogsErrorDetails, Workshop } from '../../workshop.js';
 
 const workshop = new Workshop();
@@ -38,8 +39,8 @@ test('what is skipped is named', async () => {
   ]);
 });
 
-test('each line is accounted for, and a doubtful one has a warning', async () => {
-  const { lines, warnings } = await workshop.analyzeLogs('Logs:\nS1: 1\nS2: 1\n\n# mine\nAnswers:');
+test('each line is accounted for', async () => {
+  const { lines } = await workshop.analyzeLogs('Logs:\nS1: 1\nS2: 1\n\n# mine\nS3:');
   expect(lines.map(({ line, kind }) => `${line} ${kind}`)).toEqual([
     '1 title',
     '2 server',
@@ -47,7 +48,6 @@ test('each line is accounted for, and a doubtful one has a warning', async () =>
     '5 note',
     '6 server',
   ]);
-  expect(warnings).toEqual([{ line: 6, reason: 'serverWithoutTerms', text: 'Answers:' }]);
 });
 
 test('bad input is rejected with its line and a reason code', async () => {
@@ -56,4 +56,17 @@ test('bad input is rejected with its line and a reason code', async () => {
   await expect(workshop.analyzeLogs('1', { budget: -1 })).rejects.toMatchObject({
     details: { path: 'options.budget' },
   });
+});
+
+test.each([
+  ['S1: 112\nS2: 11', 1, 'joinedTerms', '“1 1 2”或“[112]”'],
+  ['alice: 1\nbob: 1\ncrashed: 3', 3, 'unusualName', '“crashed: 3”的命名方式'],
+  ['i: 1 2 3\nS1: 1\nS2: 1', 1, 'unusualName', '请在行首加 #'],
+  ['S1, T3, 1, 1, 2', 1, 'mixedTerms', '“T3”可能是当前任期'],
+  ['S1: 1\nS2: 1\nS3: 1 (learner)', 3, 'nonVoter', '没有投票权'],
+  ['S1: 1 1#2', 1, 'commentInWord', '加空格'],
+])('%j has two meanings, and is refused at line %i', async (text, line, reason, chinese) => {
+  const { details, message } = await workshop.analyzeLogs(text).catch((error) => error);
+  expect(details).toMatchObject({ line, reason });
+  expect(givenLogs.unreadable(details, message)).toContain(chinese);
 });

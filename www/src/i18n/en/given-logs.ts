@@ -1,11 +1,4 @@
-import type {
-  Impossibility,
-  LogsErrorDetails,
-  LogsWarning,
-  LogsWarningReason,
-  SkippedText,
-  UndecidedReason,
-} from '../../workshop.js';
+import type { Impossibility, LogsErrorDetails, SkippedText, UndecidedReason } from '../../workshop.js';
 
 /** Strings of the analysis of given logs. Servers are passed by name. */
 export const givenLogs = {
@@ -15,7 +8,6 @@ export const givenLogs = {
   analyzing: 'Analyzing …',
   asRead: (servers: number): string => `Read ${servers} ${servers === 1 ? 'server' : 'servers'}:`,
   skipped: ({ line, kind, text }: SkippedText): string => `Skipped the ${kind} on line ${line}: ${text}`,
-  warning: ({ line, reason, text }: LogsWarning): string => `Check line ${line}: “${text}” ${WARNINGS[reason]}`,
   whoCanWin: (majority: number): string => `Who can win the next election? It takes ${majority} votes.`,
   wins: (name: string, votes: number): string => `${name} can win, with ${votes} ${votes === 1 ? 'vote' : 'votes'}`,
   loses: (name: string, votes: number): string => `${name} cannot win: ${votes} ${votes === 1 ? 'vote' : 'votes'}`,
@@ -48,19 +40,4 @@ export const givenLogs = {
       : 'Undecided: the search found neither a history nor a contradiction.',
   /** `message` is the engine's own, which is in English. */
   unreadable: (_: LogsErrorDetails, message: string): string => message,
-};
-
-const WARNINGS: Record<LogsWarningReason, string> = {
-  unusualName:
-    'was read as a server, but it is not named like the others. If it is a note or a header, put # before it.',
-  serverWithoutTerms:
-    'was read as a server with an empty log. If it is a title, put # before it. Otherwise write [] after it.',
-  titleMayBeServer:
-    'was read as a title. If it is a server with an empty log, write [] after it. Otherwise put # before it.',
-  commentInWord:
-    'was read as ending in a comment, which begins inside a word. Put a space before a comment, or remove the # or //.',
-  cutAtCommas: 'was cut into logs at its commas, but could be cut at its spaces. Put ; between the logs.',
-  mixedTerms:
-    'mixes terms such as T3 with plain numbers, and each was read as an entry. Remove a current term, or write all entries alike.',
-  joinedTerms: 'was read as a log with one entry. Terms need spaces between them, as in “1 1 2”.',
 };

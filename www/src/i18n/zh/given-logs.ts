@@ -1,4 +1,4 @@
-import type { LogsErrorDetails, LogsWarningReason, SkippedKind } from '../../workshop.js';
+import type { LogsErrorDetails, SkippedKind } from '../../workshop.js';
 import type { PanelWords } from '../index.js';
 
 /** 对给定日志的分析。 */
@@ -9,7 +9,6 @@ export const givenLogs: PanelWords['givenLogs'] = {
   analyzing: '正在分析……',
   asRead: (servers) => `读到 ${servers} 个节点：`,
   skipped: ({ line, kind, text }) => `已跳过第 ${line} 行的${SKIPPED[kind]}：${text}`,
-  warning: ({ line, reason, text }) => `请检查第 ${line} 行：“${text}”${WARNINGS[reason]}`,
   whoCanWin: (majority) => `谁能赢得下一次选举？当选需要 ${majority} 票。`,
   wins: (name, votes) => `${name} 可以当选：${votes} 票`,
   loses: (name, votes) => `${name} 无法当选：${votes} 票`,
@@ -40,17 +39,6 @@ export const givenLogs: PanelWords['givenLogs'] = {
 };
 
 const SKIPPED: Record<SkippedKind, string> = { title: '标题', header: '表头', note: '备注' };
-
-const WARNINGS: Record<LogsWarningReason, string> = {
-  unusualName: '已按节点处理，但它的命名方式与其他节点不同。如果它是备注或表头，请在前面加 #。',
-  serverWithoutTerms: '已按日志为空的节点处理。如果它是标题，请在前面加 #；如果确实是节点，请在后面写 []。',
-  titleMayBeServer: '已按标题处理。如果它是日志为空的节点，请在后面写 []；如果确实是标题，请在前面加 #。',
-  commentInWord:
-    '中的 # 或 // 紧跟在文字之后，其后的内容已按注释忽略。如果是注释，请在它前面加空格；否则请删掉这个符号。',
-  cutAtCommas: '已按逗号分成多份日志，但也可以按空格来分。请用分号分隔各节点的日志。',
-  mixedTerms: '混用了 T3 这种写法和纯数字，每一项都已按日志条目处理。如果它是当前任期，请删掉；否则请统一写法。',
-  joinedTerms: '已按只有一个条目的日志处理。任期之间要加空格，例如“1 1 2”。',
-};
 
 function problem(details: LogsErrorDetails): string {
   switch (details.reason) {
@@ -83,6 +71,16 @@ function problem(details: LogsErrorDetails): string {
       return `“${details.found}”这一列既不是索引也不是日志。请只保留节点名和各条目的任期。`;
     case 'unevenRow':
       return `这一行有 ${details.found} 格，节点却有 ${details.servers} 个。没有条目的位置请写 -。`;
+    case 'unusualName':
+      return `“${details.found}”的命名方式与其他节点不同。如果它是节点，请改成同样的命名；否则请在行首加 #。`;
+    case 'joinedTerms':
+      return `${details.found} 可能是多个任期，也可能是一个。请写成“${[...details.found].join(' ')}”或“[${details.found}]”。`;
+    case 'mixedTerms':
+      return `“${details.found}”可能是当前任期，也可能是日志条目。如果是当前任期，请删掉；否则请统一各条目的写法。`;
+    case 'nonVoter':
+      return `“${details.found}”表示没有投票权的节点，但分析时每份日志都算一票。请去掉这个节点。`;
+    case 'commentInWord':
+      return `“${details.found}”中的 # 或 // 紧跟在文字之后。如果是注释，请在它前面加空格；否则请删掉这个符号。`;
   }
 }
 

@@ -69,13 +69,23 @@ test('a violation names the option that explains it, and the option is taken', a
 
 test('what the parser skips or refuses is reported in Chinese too', async () => {
   const { warningReasons: warnings } = await workshop.readHistory(`
-    {:process 0 :type :invoke :f :write :time 9 :shard 1} {:process 0 :type :ok :f :write :time 9}
-    {:process 1 :type :invoke :f :read :time 1} {:process 1 :type :ok :f :read :time 2}
-    {:process 1 :type :invoke :f :read} {:process 1 :type :info :f :crash}
-    {:process :disk-nemesis :type :invoke :f :fill}`);
-  expect(warnings.length).toBe(5);
+    {:process 0 :type :invoke :f :write :value 1 :shard 1} {:process 0 :type :ok :f :write}
+    {:process 1 :type :invoke :f :read} {:process 1 :type :ok :f :read}`);
+  expect(warnings.length).toBe(2);
   for (const warning of warnings) expect(chineseError({ ...warning, message: '' })).toMatch(/第 \d 行|已跳过/);
   const refusal = (text: string) => workshop.readHistory(text).then(() => '', chineseError);
   expect(await refusal('{:process 0 :type :invoke :value [[:append 1 1]]}')).toContain('第 1 行：:value：不支持事务');
   expect(await refusal('about 0\t:invoke\t:read\tnil\n0\t:ok\t:read\t1')).toContain('第 2 行：这个事件没有日志前缀');
+});
+
+test('a verdict that depends on how the file is read is refused, in Chinese too', async () => {
+  const refusal = (text: string) => workshop.check(text).then(() => '', chineseError);
+  const operation = (process: number, fields: string) =>
+    ['invoke', 'ok'].map((type) => `{:process ${process} :type :${type} ${fields}}\n`).join('');
+  const joined = operation(1, ':f :read :value nil :time 2') + operation(0, ':f :write :value 1 :time 1');
+  expect(await refusal(joined)).toContain('第 3 行：:time：时间在这里变小了');
+  const named = operation(0, ':f :write :name :a :value 1') + operation(0, ':f :read :name :b :value 1');
+  expect(await refusal(named)).toContain('第 3 行：:name：结论取决于这个字段是不是键');
+  expect(await refusal(operation(0, ':f :read :data 7'))).toContain('第 2 行：:data：');
+  expect(await refusal('{"type":"history","model":"kv"}')).toContain('没有客户端操作');
 });

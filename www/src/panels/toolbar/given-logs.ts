@@ -62,12 +62,11 @@ export class GivenLogsView extends PanelView {
     return this.t.givenLogs.unreadable(details as LogsErrorDetails, (error as RaftError).message);
   }
 
-  #analysis({ logs, skipped, warnings, majority, elections, safePrefix, reachability }: LogsAnalysis): TemplateResult {
+  #analysis({ logs, skipped, majority, elections, safePrefix, reachability }: LogsAnalysis): TemplateResult {
     const words = this.t.givenLogs;
     const name: Name = (server) => logs[server - 1]?.name ?? `S${server}`;
     return html`
       <p class="as-read">${words.asRead(logs.length)} ${logs.map((log) => html`<code>${log.name}: [${log.terms.join(' ')}]</code> `)}</p>
-      ${warnings.map((one) => html`<p class="warning">${words.warning(one)}</p>`)}
       ${skipped.length === 0 ? nothing : html`<ul class="skipped quiet">${skipped.map((one) => html`<li>${words.skipped(one)}</li>`)}</ul>`}
       ${this.#reachability(reachability, name)}
       ${elections.length > 0 ? html`<h3>${words.whoCanWin(majority)}</h3>` : nothing}

@@ -238,7 +238,7 @@ fn atom(token: &str) -> Form<'_> {
         (_, [b'0', b'0'..=b'9', ..]) => Form::Other("a number with a leading zero"),
         (_, [b'0'..=b'9', ..]) => {
             let integer = token.strip_suffix('N').unwrap_or(token).parse();
-            integer.map_or(Form::Other("a number that is not a 64-bit integer"), Form::Integer)
+            integer.map_or(Form::Number(token), Form::Integer)
         }
         _ => token.strip_prefix(':').map_or(Form::Symbol(token), Form::Keyword),
     }

@@ -27,12 +27,6 @@ const UNSUPPORTED: [(&str, &[&str]); 10] = [
 
 /// Diagnostic fields that Jepsen adds. They are skipped without a warning.
 const DIAGNOSTIC_FIELDS: [&str; 5] = ["error", "exception", "node", "debug", "latency"];
-/// Fields in which other tools put the key, the values, or whether a cas succeeded. Skipping one could change the verdict.
-const KEY_FIELDS: [&str; 7] = ["k", "keys", "register", "object", "path", "variable", "var"];
-const VALUE_FIELDS: [&str; 8] = ["v", "val", "values", "result", "output", "return", "ret", "response"];
-const ARGUMENT_FIELDS: [&str; 6] = ["input", "from", "to", "old", "new", "expected"];
-const OUTCOME_FIELDS: [&str; 10] =
-    ["result", "output", "ok", "ok?", "success", "success?", "succeeded", "applied", "applied?", "swapped?"];
 const MAX_OTHER_FIELDS: usize = 256;
 
 #[derive(Default)]
@@ -47,6 +41,8 @@ pub(super) struct Event<'a> {
     pub(super) client: Option<Form<'a>>,
     pub(super) index: Option<Form<'a>>,
     pub(super) time: Option<Form<'a>>,
+    /// The time under the name that another tool gives it.
+    pub(super) timestamp: Option<(Cow<'a, str>, Form<'a>)>,
     swapped: Option<Form<'a>>,
     mismatch: Option<Form<'a>>,
     /// The fields that are neither understood, diagnostic nor nil.
@@ -70,6 +66,10 @@ impl<'a> Event<'a> {
             "time" => &mut self.time,
             "swapped" => &mut self.swapped,
             "mismatch" => &mut self.mismatch,
+            "timestamp" | "ts" => {
+                self.timestamp = Some((name, value));
+                return Ok(());
+            }
             name if value == Form::Nil || DIAGNOSTIC_FIELDS.contains(&name) => return Ok(()),
             _ if self.others.len() == MAX_OTHER_FIELDS => {
                 return Err(reasons::too_many_fields(MAX_OTHER_FIELDS));
@@ -140,9 +140,8 @@ impl<'a> Event<'a> {
 
     /// Whether a completed cas found the expected value.
     pub(super) fn swapped(&self) -> Result<bool, SimError> {
-        let is_failure = |(name, value): &&(Cow<'_, str>, Form<'_>)| {
-            OUTCOME_FIELDS.contains(&&**name) && *value == Form::Bool(false)
-        };
+        // Other tools mark a mismatch with a field such as `:success false`.
+        let is_failure = |(_, value): &&(Cow<'_, str>, Form<'_>)| *value == Form::Bool(false);
         match (present(self.swapped.as_ref()), self.others.iter().find(is_failure)) {
             _ if self.is_mismatch() => Ok(false),
             (Some(Form::Bool(swapped)), _) => Ok(*swapped),
@@ -150,23 +149,6 @@ impl<'a> Event<'a> {
             (None, Some((name, _))) => Err(reasons::misplaced_outcome().at(format!(":{name}"))),
             (None, None) => Ok(true),
         }
-    }
-
-    /// The field in which an event without a key seems to have one, with its value.
-    pub(super) fn key_elsewhere(&self) -> Option<&(Cow<'a, str>, Form<'a>)> {
-        self.others.iter().find(|(name, _)| KEY_FIELDS.contains(&&**name))
-    }
-
-    /// For an event that needs a value and has none: refuses it if the value seems to be elsewhere.
-    pub(super) fn refuse_value_elsewhere(&self, function: &str) -> Result<(), SimError> {
-        let error = reasons::misplaced_value;
-        self.refuse(&VALUE_FIELDS, error)?;
-        if function == "read" { Ok(()) } else { self.refuse(&ARGUMENT_FIELDS, error) }
-    }
-
-    fn refuse(&self, fields: &[&str], error: fn() -> SimError) -> Result<(), SimError> {
-        let found = self.others.iter().find(|(name, _)| fields.contains(&&**name));
-        found.map_or(Ok(()), |(name, _)| Err(error().at(format!(":{name}"))))
     }
 }
 
@@ -206,7 +188,7 @@ impl Atoms {
             }
             Form::String(text) => intern(&mut self.values, text, form).map(Value::Text),
             Form::Keyword(text) | Form::Symbol(text) => intern(&mut self.values, text, form).map(Value::Text),
-            Form::Sequence(_) | Form::Other(_) => Err(reasons::value_unsupported(form.kind())),
+            Form::Number(_) | Form::Sequence(_) | Form::Other(_) => Err(reasons::value_unsupported(form.kind())),
         }
     }
 
@@ -219,7 +201,7 @@ impl Atoms {
                 let text = self.value(form)?.to_json();
                 intern(&mut self.keys, &text, form)
             }
-            Form::Sequence(_) | Form::Other(_) => Err(reasons::key_unsupported(form.kind())),
+            Form::Number(_) | Form::Sequence(_) | Form::Other(_) => Err(reasons::key_unsupported(form.kind())),
         }
     }
 }

@@ -9,11 +9,13 @@ pub(super) const MAX_NESTING: usize = 2;
 /// Stands for a sequence beyond those bounds. Its items are not stored, so a huge one costs no memory.
 pub(super) const LARGE_SEQUENCE: Form<'static> = Form::Other("a transaction or another long or deeply nested list");
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Form<'a> {
     Nil,
     Bool(bool),
     Integer(i64),
+    /// Any other number, as it is written.
+    Number(&'a str),
     String(Cow<'a, str>),
     /// Without its colon.
     Keyword(&'a str),
@@ -47,6 +49,7 @@ impl Form<'_> {
             Self::Nil => "nil",
             Self::Bool(_) => "a boolean",
             Self::Integer(_) => "an integer",
+            Self::Number(_) => "a number that is not a 64-bit integer",
             Self::String(_) => "a string",
             Self::Keyword(_) => "a keyword",
             Self::Symbol(_) => "a symbol",

@@ -1,6 +1,5 @@
 //! Jepsen's events as JSON: an array of objects, or one object after another. Also `history-jsonl` as an array.
 
-use std::collections::BTreeMap;
 use std::fmt::{self, Formatter};
 
 use serde::Deserializer as _;
@@ -13,7 +12,7 @@ use super::super::jsonl::{in_line, parse_header, read_carefully};
 use super::event::Event;
 use super::form::{Form, LARGE_SEQUENCE, MAX_ITEMS, MAX_NESTING};
 use super::pairing::Pairing;
-use super::{FileFormat, HistoryFile, Location, ReadOptions, no_operations};
+use super::{HistoryFile, Location, ReadOptions, no_operations};
 use crate::base::document::syntax_error;
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::reasons;
@@ -24,13 +23,16 @@ pub(super) fn read(text: &str, pairing: &mut Pairing) -> Result<(), SimError> {
         let line = line_of(item);
         pairing.add(&event(item, line).map_err(|error| in_line(line, error))?)
     };
-    let added = if text.trim_start().starts_with('[') {
+    if text.trim_start().starts_with('[') {
         for_each_item(text, add)
     } else {
         Deserializer::from_str(text).into_iter().try_for_each(|item| add(item.map_err(|error| syntax(&error))?))
-    };
-    // A field has no colon in JSON.
-    added.map_err(|error| SimError { path: error.path.map(|path| path.replace(": :", ": ")), ..error })
+    }
+}
+
+/// A field has no colon in JSON.
+pub(super) fn without_colon(error: SimError) -> SimError {
+    SimError { path: error.path.map(|path| path.replace(": :", ": ")), ..error }
 }
 
 /// Reads the lines of `history-jsonl` as the items of one array.
@@ -50,13 +52,7 @@ pub(super) fn read_array(text: &str, options: &ReadOptions) -> Result<HistoryFil
         Ok(())
     })?;
     let history = header.ok_or_else(no_operations)?;
-    Ok(HistoryFile {
-        history,
-        format: FileFormat::Jsonl,
-        locations,
-        warnings: Vec::new(),
-        client_names: BTreeMap::new(),
-    })
+    Ok(HistoryFile::of_jsonl(history, locations))
 }
 
 /// Returns a function that gives the line of an item, from 0. It must get the items of `text` in their order.
@@ -118,7 +114,7 @@ fn form(value: &RawValue, keep: usize) -> Form<'_> {
             });
             stored.map_or(LARGE_SEQUENCE, |()| Form::Sequence(items))
         }
-        text => text.parse().map_or(Form::Other("a number that is not a 64-bit integer"), Form::Integer),
+        text => text.parse().map_or(Form::Number(text), Form::Integer),
     }
 }
 

@@ -6,6 +6,7 @@ mod form;
 mod hint;
 mod json;
 mod pairing;
+mod readings;
 mod text;
 mod warnings;
 
@@ -19,6 +20,8 @@ use self::form::Form;
 pub use self::hint::Hint;
 use self::hint::reads_nil;
 use self::pairing::Pairing;
+use self::readings::Readings;
+use super::DEFAULT_BUDGET;
 use super::history::{History, Model, Operation, Status};
 use super::jepsen::HEADER;
 use super::jsonl::{self, in_line};
@@ -34,7 +37,7 @@ use crate::base::reasons;
 /// use raft_sim::consistency::{DEFAULT_BUDGET, HistoryFile, Level, ReadOptions};
 ///
 /// let file = HistoryFile::parse("0 :invoke :read nil\n0 :ok :read 7", &ReadOptions::default())?;
-/// let verdict = file.check(Level::Linearizable, &[], DEFAULT_BUDGET, &|_| {});
+/// let verdict = file.check(Level::Linearizable, &[], DEFAULT_BUDGET, &|_| {})?;
 /// assert!(verdict.conflict().is_some_and(|conflict| conflict.words.contains("line 1")));
 /// # Ok::<(), raft_sim::SimError>(())
 /// ```
@@ -46,6 +49,7 @@ pub struct HistoryFile {
     pub(super) locations: Vec<Location>,
     pub(super) warnings: Vec<String>,
     pub(super) client_names: BTreeMap<u64, Arc<str>>,
+    readings: Readings,
 }
 
 /// The syntax of a history file.
@@ -92,11 +96,11 @@ pub struct Location {
 
 impl HistoryFile {
     /// Reads a history in any [`FileFormat`], detected by content. Errors name the line and the field. A file without
-    /// operations gets a warning if it has a header or events in EDN, and is an error otherwise.
+    /// operations is an error.
     pub fn parse(text: &str, options: &ReadOptions) -> Result<Self, SimError> {
         let mut file = Self::read(text, None, options)?;
         if file.history.operations.is_empty() {
-            file.warnings.push(reasons::holds_trivially().message);
+            return Err(no_operations());
         }
         if options.nil_matches_any {
             for read in file.history.operations.iter_mut().filter(|operation| reads_nil(operation)) {
@@ -106,22 +110,35 @@ impl HistoryFile {
         Ok(file)
     }
 
-    /// As [`Self::parse`], for UTF-8 with stray bytes of another encoding, as logs have them. Such bytes are read as Latin-1,
-    /// which keeps different values apart, and give a warning.
+    /// As [`Self::parse`], for UTF-8. A log may also hold other bytes, except in the operations themselves.
     pub fn parse_bytes(bytes: &[u8], options: &ReadOptions) -> Result<Self, SimError> {
-        let valid = match str::from_utf8(bytes) {
-            Ok(text) => return Self::parse(text, options),
-            Err(error) => &bytes[..error.valid_up_to()],
-        };
-        let mut text = String::with_capacity(bytes.len());
-        for chunk in bytes.utf8_chunks() {
-            text.push_str(chunk.valid());
-            text.extend(chunk.invalid().iter().copied().map(char::from));
+        if let Some(text) = str::from_utf8(bytes).ok().filter(|text| !text.contains('\0')) {
+            return Self::parse(text, options);
         }
-        let mut file = Self::parse(&text, options)?;
-        let line = valid.split(|byte| *byte == b'\n').count();
-        file.warnings.push(reasons::assumed_latin(line).message);
-        Ok(file)
+        let text = String::from_utf8_lossy(bytes);
+        if FileFormat::detect(&text) != Ok(FileFormat::JepsenLog) {
+            return Err(reasons::not_text());
+        }
+        let file = Self::parse(&text, options)?;
+        let is_damaged = |operation: &Operation| {
+            format!("{operation:?}{}", file.client_name(operation.client)).contains(char::REPLACEMENT_CHARACTER)
+        };
+        let damaged = file.operations().find(|(operation, _)| is_damaged(operation)).map(|(_, at)| at.line);
+        damaged.map_or(Ok(file), |line| Err(reasons::not_text().at(format!("line {line}"))))
+    }
+
+    pub(super) fn of_jsonl(history: History, locations: Vec<Location>) -> Self {
+        let (warnings, client_names, readings) = Default::default();
+        Self { history, format: FileFormat::Jsonl, locations, warnings, client_names, readings }
+    }
+
+    /// The history alone, unless another reading of the file gives another verdict at some level.
+    pub(super) fn into_history(self) -> Result<History, SimError> {
+        let mut decided = Vec::new();
+        for level in Level::ALL.into_iter().filter(|_| !self.readings.is_empty()) {
+            decided.push((level, self.check(level, &decided, DEFAULT_BUDGET, &|_| {})?));
+        }
+        Ok(self.history)
     }
 
     /// Reads a history that may be empty if it has a header.
@@ -155,7 +172,10 @@ impl HistoryFile {
                 header = edn_header(text)?;
                 edn::read(text, &mut pairing)?;
             }
-            FileFormat::JepsenJson => json::read(text, &mut pairing)?,
+            FileFormat::JepsenJson => {
+                let file = json::read(text, &mut pairing).and_then(|()| pairing.finish(format, None, options));
+                return file.map_err(json::without_colon);
+            }
             FileFormat::JepsenText => text::read_table(text, &mut pairing)?,
             FileFormat::JepsenLog => text::read_log(text, &mut pairing)?,
         }
@@ -201,7 +221,16 @@ impl HistoryFile {
 
     /// As [`Level::check_after`], but a violation names operations by their line and `:index`. After each key,
     /// `progress` is called with the number of operations on that key.
-    pub fn check(&self, level: Level, decided: &[(Level, Verdict)], budget: u64, progress: &dyn Fn(usize)) -> Verdict {
+    ///
+    /// If `:time` contradicts the order of the lines, or an unknown field may be part of the key, each reading is checked within
+    /// `budget`. Different verdicts are an error, which names the line and the field.
+    pub fn check(
+        &self,
+        level: Level,
+        decided: &[(Level, Verdict)],
+        budget: u64,
+        progress: &dyn Fn(usize),
+    ) -> Result<Verdict, SimError> {
         let lines_are_unique = self.locations.windows(2).all(|pair| pair[0].line != pair[1].line);
         let label = |operation: &Operation| {
             let location = self.history.operations.element_offset(operation).map(|at| self.locations[at]);
@@ -220,7 +249,18 @@ impl HistoryFile {
         {
             conflict.words.push_str(". A read of nil means that the key is unset; Knossos lets it match any value");
         }
-        verdict
+        for (history, error) in self.readings.of(&self.history) {
+            if matches!(verdict, Verdict::Exhausted { .. }) {
+                break;
+            }
+            match level.check_after(decided, &history, budget) {
+                Verdict::Exhausted { steps, .. } => verdict = Verdict::Exhausted { steps, key: None },
+                other if other.holds() == verdict.holds() => {}
+                _ if self.format == FileFormat::JepsenJson => return Err(json::without_colon(error.clone())),
+                _ => return Err(error.clone()),
+            }
+        }
+        Ok(verdict)
     }
 }
 

@@ -1,6 +1,6 @@
-//! Pairs the invocations and completions of a Jepsen history into operations. The order in the file is the order in time.
+//! Pairs the invocations and completions of a Jepsen history into operations. Their times are positions in the file.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
@@ -9,7 +9,8 @@ use super::super::jsonl::in_line;
 use super::super::value::{MAX_INTEGER, Value};
 use super::event::{Atoms, Event, present, required_name};
 use super::form::Form;
-use super::warnings::{Assumption, Warnings};
+use super::readings::{Evidence, fingerprint};
+use super::warnings::Warnings;
 use super::{FileFormat, HistoryFile, Location, ReadOptions};
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::reasons;
@@ -31,15 +32,11 @@ pub(super) struct Pairing {
     /// The number of events so far, which serves as the clock.
     clock: u64,
     last_index: Option<u64>,
-    last_time: Option<u64>,
-    /// The latest `:time` at which an operation that has completed was invoked.
-    last_completed_invocation: Option<u64>,
-    /// The value of a field such as `:register` in the first operation. It is harmless while it stays the same.
-    key_elsewhere: Option<Value>,
-    /// The processes that have invoked a supported operation.
-    clients: BTreeSet<Process>,
-    /// The named processes that invoked something else, with the error that this is if they are clients.
-    outsiders: BTreeMap<Process, SimError>,
+    /// Whether a successful read has a `:value` other than nil.
+    has_result: bool,
+    /// The error for the first read of nil that gained an unknown field. Unless `has_result`, that field may hold the results.
+    result_elsewhere: Option<SimError>,
+    evidence: Evidence,
     pub(super) warnings: Warnings,
 }
 
@@ -54,17 +51,17 @@ struct Pending {
     /// Its position in `operations`.
     at: usize,
     function: &'static str,
-    time: Option<u64>,
-    /// `last_completed_invocation` when it was invoked. It cannot complete at an earlier `:time`.
-    not_before: Option<u64>,
+    /// A fingerprint of each unknown field with its value.
+    others: Vec<u64>,
 }
 
 impl Pairing {
     /// Adds the next event. An error names its line.
     pub(super) fn add(&mut self, event: &Event<'_>) -> Result<(), SimError> {
-        let result = self.pair(event).map_err(|error| in_line(event.line, error));
+        let is_of_client = self.pair(event).map_err(|error| in_line(event.line, error))?;
+        self.evidence.add_event(event, is_of_client);
         self.clock += 1;
-        result
+        Ok(())
     }
 
     /// Ends the file. Without a header or an option, the model is the simplest one that has all its operations.
@@ -74,14 +71,10 @@ impl Pairing {
         header: Option<History>,
         options: &ReadOptions,
     ) -> Result<HistoryFile, SimError> {
-        // Beside numbered clients, a process with a name injects faults. Among named ones it may be a client too.
-        let has_numbered = self.clients.iter().any(|process| matches!(process, Process::Number(_)));
-        if let Some((_, error)) =
-            self.outsiders.iter().find(|(process, _)| !has_numbered || self.clients.contains(process))
-        {
-            return Err(error.clone());
+        if let Some(error) = self.result_elsewhere.take().filter(|_| !self.has_result) {
+            return Err(error);
         }
-        if header.is_none() && self.operations.is_empty() && (format != FileFormat::Edn || self.clock == 0) {
+        if header.is_none() && self.operations.is_empty() {
             return Err(super::no_operations());
         }
         let mut history = header.unwrap_or_else(|| History::new("", self.model()));
@@ -106,10 +99,12 @@ impl Pairing {
             locations: self.locations,
             warnings: self.warnings.into_sentences(),
             client_names: names.collect(),
+            readings: self.evidence.into_readings(),
         })
     }
 
-    fn pair(&mut self, event: &Event<'_>) -> Result<(), SimError> {
+    /// Returns whether the event is a client's.
+    fn pair(&mut self, event: &Event<'_>) -> Result<bool, SimError> {
         if let Some(index) = counter(event.index.as_ref()) {
             if let Some(last) = self.last_index.filter(|last| *last >= index) {
                 return Err(reasons::unsorted_events(index, last).at(":index"));
@@ -117,11 +112,11 @@ impl Pairing {
             self.last_index = Some(index);
         }
         if event.is_nemesis() {
-            return Ok(());
+            return Ok(false);
         }
         let process = Process::of(event.process.as_ref()).map_err(|error| error.at(":process"))?;
-        if self.skips_as_nemesis(event, &process) {
-            return Ok(());
+        if self.injects_fault(event, &process) {
+            return Ok(false);
         }
         let status = match required_name(event.kind.as_ref(), ":type")? {
             "invoke" => None,
@@ -131,45 +126,19 @@ impl Pairing {
             "info" => Some(Status::Unknown),
             _ => return Err(reasons::bad_event_type().at(":type")),
         };
-        if let Some(time) = counter(event.time.as_ref())
-            && self.last_time.replace(time).is_some_and(|last| last > time)
-        {
-            self.warnings.assume(Assumption::TimeDecreases, event.line);
-        }
         self.warnings.skip_fields(event.others.iter().map(|(name, _)| &**name));
         match status {
-            None => self.invoke(event, process),
-            Some(status) => self.complete(event, &process, status),
+            None => self.invoke(event, process)?,
+            Some(status) => self.complete(event, &process, status)?,
         }
+        Ok(true)
     }
 
-    /// Whether an event is one of a nemesis under another name. [`Self::finish`] refuses it if its process is a client after all.
-    fn skips_as_nemesis(&mut self, event: &Event<'_>, process: &Process) -> bool {
+    /// Whether an event is one of a nemesis under another name. A nemesis writes `:info` events without invoking anything.
+    fn injects_fault(&self, event: &Event<'_>, process: &Process) -> bool {
         let Process::Name(name) = process else { return false };
-        let kind = event.kind.as_ref().and_then(Form::name);
-        if !name.contains("nemesis") {
-            match event.function() {
-                _ if self.pending.contains_key(process) => return false,
-                Ok(_) if kind != Some("info") || self.clients.contains(process) => return false,
-                Err(error) if kind != Some("info") => {
-                    self.outsiders.entry(process.clone()).or_insert_with(|| in_line(event.line, error));
-                }
-                _ => {}
-            }
-        }
-        if kind != Some("info") {
-            self.warnings.skip_process(name);
-        }
-        true
-    }
-
-    /// Refuses an event without a key if a field such as `:register` tells several keys apart.
-    fn check_key_elsewhere(&mut self, event: &Event<'_>) -> Result<(), SimError> {
-        let Some((name, form)) = event.key_elsewhere() else { return Ok(()) };
-        match Atoms::default().value(form) {
-            Ok(key) if *self.key_elsewhere.get_or_insert_with(|| key.clone()) == key => Ok(()),
-            _ => Err(reasons::misplaced_key().at(format!(":{name}"))),
-        }
+        let is_info = event.kind.as_ref().and_then(Form::name) == Some("info");
+        name.contains("nemesis") || (is_info && !self.pending.contains_key(process))
     }
 
     fn invoke(&mut self, event: &Event<'_>, process: Process) -> Result<(), SimError> {
@@ -180,14 +149,12 @@ impl Pairing {
             return Err(reasons::still_pending(process, line).at(":process"));
         }
         let (key, value) = event.key_and_value(function, &mut self.atoms)?;
-        if key.is_none() {
-            self.check_key_elsewhere(event)?;
-        }
+        self.evidence.add_invocation(event);
         if function == "delete" && key.is_none() && value != Form::Nil {
             return Err(reasons::delete_with_value().at(":value"));
         }
         if value == Form::Nil && !matches!(function, "read" | "delete") {
-            accept_nil(event, function, &mut self.warnings)?;
+            self.accept_nil(event)?;
         }
         let act = self.atoms.act(function, &value).map_err(|error| error.at(":value"))?;
         if *self.is_keyed.get_or_insert(key.is_some()) != key.is_some() {
@@ -204,9 +171,8 @@ impl Pairing {
             Process::Number(number) => number,
             Process::Name(name) => *self.named_clients.entry(name).or_insert(next_named),
         };
-        let (at, time) = (self.operations.len(), counter(event.time.as_ref()));
-        self.clients.insert(process.clone());
-        self.pending.insert(process, Pending { at, function, time, not_before: self.last_completed_invocation });
+        let at = self.operations.len();
+        self.pending.insert(process, Pending { at, function, others: event.others.iter().map(fingerprint).collect() });
         let (id, call, status) = (at as u64, self.clock, Status::Unknown);
         self.operations.push(Operation { id, client, key, act, call, returned: None, status });
         self.locations.push(Location { index: counter(event.index.as_ref()), ..Location::on_line(event.line) });
@@ -223,21 +189,17 @@ impl Pairing {
         (operation.status, operation.returned) = (status, Some(self.clock));
         (location.return_line, location.return_index) = (Some(event.line as u32 + 1), counter(event.index.as_ref()));
         let differs = |what: &str, path: &str| Err(reasons::differs_from_invocation(location.line, what).at(path));
-        if status != Status::Ok {
-            if function != Ok(pending.function) {
-                self.warnings.assume(Assumption::OtherFunction, event.line);
-            }
+        // An `:info` is as good as no completion, whatever its function.
+        if status == Status::Unknown || (status == Status::Fail && event.f.is_none()) {
             return Ok(());
         }
         let function = function?;
         if function != pending.function {
             return differs("function", ":f");
         }
-        // Jepsen's threads take the time shortly before they log, so a small decrease is normal. This one is not.
-        if counter(event.time.as_ref()).is_some_and(|time| Some(time) < pending.not_before) {
-            self.warnings.assume(Assumption::TimeContradicts, event.line);
+        if status == Status::Fail {
+            return Ok(());
         }
-        self.last_completed_invocation = self.last_completed_invocation.max(pending.time);
         let (key, value) = event.key_and_value(function, &mut self.atoms)?;
         match key {
             Some(_) if self.is_keyed == Some(false) && function == "read" => {
@@ -245,9 +207,6 @@ impl Pairing {
             }
             Some(key) if self.is_keyed == Some(false) || key != operation.key => return differs("key", ":value"),
             _ => {}
-        }
-        if value == Form::Nil && function == "read" {
-            accept_nil(event, function, &mut self.warnings)?;
         }
         // A completion need not repeat the arguments.
         if value != Form::Nil || function == "read" {
@@ -262,7 +221,26 @@ impl Pairing {
         if let Act::Cas { swapped, .. } = &mut operation.act {
             *swapped = event.swapped()?;
         }
+        if function != "read" {
+            return Ok(());
+        }
+        if event.value.is_none() {
+            return self.accept_nil(event);
+        }
+        self.has_result |= value != Form::Nil;
+        if !self.has_result && self.result_elsewhere.is_none() {
+            let gained = event.others.iter().find(|field| !pending.others.contains(&fingerprint(field)));
+            self.result_elsewhere = gained.map(|(name, _)| in_line(event.line, misplaced_value(name)));
+        }
         Ok(())
+    }
+
+    /// Takes a value that is needed and not given for nil, unless an unknown field may hold it.
+    fn accept_nil(&mut self, event: &Event<'_>) -> Result<(), SimError> {
+        if event.value.is_none() {
+            self.warnings.missing_value.get_or_insert(event.line);
+        }
+        event.others.first().map_or(Ok(()), |(name, _)| Err(misplaced_value(name)))
     }
 
     fn model(&self) -> Model {
@@ -296,15 +274,11 @@ impl fmt::Display for Process {
     }
 }
 
-/// Takes a value that is needed and not given for nil, unless it seems to be in another field.
-fn accept_nil(event: &Event<'_>, function: &str, warnings: &mut Warnings) -> Result<(), SimError> {
-    if event.value.is_none() {
-        warnings.assume(Assumption::MissingValue, event.line);
-    }
-    event.refuse_value_elsewhere(function)
+fn misplaced_value(field: &str) -> SimError {
+    reasons::misplaced_value().at(format!(":{field}"))
 }
 
-/// An `:index` or a `:time`. Jepsen writes -1 for one that it does not know.
+/// An `:index`. Jepsen writes -1 for one that it does not know.
 fn counter(field: Option<&Form<'_>>) -> Option<u64> {
     match field {
         Some(Form::Integer(number)) => u64::try_from(*number).ok(),

@@ -5,11 +5,12 @@ use super::edn::first_form;
 use super::event::Event;
 use super::form::Form;
 use super::pairing::Pairing;
-use super::warnings::Assumption;
 use crate::base::error::SimError;
 use crate::base::reasons;
 
 const TYPES: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
+/// What shows that the test is over, and that Jepsen's report has begun.
+const REPORT_MARKS: [&str; 5] = ["Analyzing", "Analysis", ":valid?", "linearizable", "Linearizable"];
 
 /// Whether the first event of a text has a log prefix. `None` if no line is an event.
 pub(super) fn is_log(text: &str) -> Option<bool> {
@@ -77,12 +78,10 @@ pub(super) fn read_log(text: &str, pairing: &mut Pairing) -> Result<(), SimError
             (None, _) if prefixed > 0 && content.contains("jepsen.core") && content.contains("Running test") => {
                 return Err(in_line(line, reasons::second_test()));
             }
-            (None, _) => is_in_report |= content.contains("jepsen.") || content.contains("linearizable"),
+            (None, _) => is_in_report |= REPORT_MARKS.iter().any(|mark| content.contains(mark)),
         }
     }
-    if let Some(line) = first_bare {
-        pairing.warnings.assume(Assumption::RepeatedEvents, line);
-    }
+    pairing.warnings.repeated_event = first_bare;
     Ok(())
 }
 

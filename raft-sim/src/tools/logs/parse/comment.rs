@@ -8,11 +8,12 @@ pub(super) fn split(line: &str) -> (&str, &str) {
     line.split_at(hash.into_iter().chain(line.find("//")).min().unwrap_or(line.len()))
 }
 
-/// Whether the comment begins inside a word, as in `1#2`.
+/// Whether the comment begins inside a word, as in `1#2` and `C#: 1`. In `1#slow`, it follows a term.
 pub(super) fn cuts_word(line: &str) -> bool {
     let (content, comment) = split(line);
     content.ends_with(char::is_alphanumeric)
         && comment.trim_start_matches(['#', '/']).starts_with(|c: char| !c.is_whitespace())
+        && comment.contains(|c: char| c.is_ascii_digit() || c == ':')
 }
 
 /// Whether a `#` between these texts belongs to a name in front of a log: `N#1: 2 2`, `Node #1: 2 2`.

@@ -29,8 +29,10 @@ pub(super) fn positions(rows: &[Row<'_>]) -> Vec<Position> {
     let groups = titles.iter().copied().filter(heads_group).count();
     for at in titles {
         if is_server_name(label(at)) {
-            // `spare:` is a server, unless the text lists its servers in groups.
-            positions[at] = if groups > 0 { Position::DoubtfulTitle } else { Position::Other };
+            // `Leader:` is a title if the text lists its servers in groups.
+            if groups == 0 || !label(at).split(' ').any(label::is_role) {
+                positions[at] = Position::DoubtfulTitle;
+            }
         } else if at > first_log && groups == 1 && !is_plain_title(&rows[at]) {
             positions[at] = Position::DoubtfulTitle;
         }

@@ -4,7 +4,7 @@ use super::super::MAX_NAME_CHARS;
 use super::is_number;
 
 const SERVERS: &str = "server node peer replica member host machine process 节点 服务器 副本";
-const ROLES: &str = "leader follower candidate learner primary 领导者 领导人 跟随者 候选人 候选者";
+const ROLES: &str = "leader follower candidate primary 领导者 领导人 跟随者 候选人 候选者";
 const INDEXES: &str =
     "index indexes indices idx position pos slot row column col entry no id name 索引 下标 序号 位置 编号 名称";
 const LOGS: &str = "log logs entries terms 日志 条目";
@@ -19,6 +19,12 @@ const TITLES: &str = "log logs figure fig table example case scenario state clus
 /// Words of a title that a server's name may have too, as in `current leader`.
 const HEADINGS: &str = "before after initial final current now given input output setup start end data hint task \
                         solution assume 如下 之前 之后 初始 当前 已知 提示";
+/// Words of a note or a heading about servers, which name none: `crashed: 3`.
+const NOTES: &str = "crashed down dead failed offline stopped killed restarted partitioned isolated disconnected unreachable \
+                     slow up alive online running survivors winner winners elected voters answer answers points score \
+                     宕机 故障 离线 存活 剩余 答案 得分";
+/// What marks a server that has no vote.
+const NON_VOTERS: &str = "learner non-voter nonvoter non-voting nonvoting observer 学习者 观察者 无投票权";
 /// What tells one server from the others: `spare`, `new server`.
 const DISTINCTIONS: &str = "spare backup standby witness old new former";
 
@@ -103,7 +109,22 @@ pub(super) fn has_title_word(label: &str) -> bool {
 pub(super) fn is_heading(label: &str) -> bool {
     let lower = label.to_lowercase();
     let has_word = |word: &str| if word.is_ascii() { has(&lower, word) } else { lower.contains(word) };
-    lower.split(' ').count() > 2 || HEADINGS.split(' ').any(has_word) || has_title_word(label)
+    lower.split(' ').count() > 2 || HEADINGS.split(' ').any(has_word) || has_title_word(label) || is_note(label)
+}
+
+/// Whether a label without a number says something about servers: `crashed`, `nodes down`.
+pub(super) fn is_note(label: &str) -> bool {
+    let lower = label.to_lowercase();
+    // `alice (crashed)` is a name with a remark.
+    let name = lower.split('(').next().unwrap_or_default();
+    let has_word = |word: &str| if word.is_ascii() { has(name, word) } else { name.contains(word) };
+    !name.contains(char::is_numeric) && NOTES.split(' ').any(has_word)
+}
+
+/// The word with which a text marks a server that has no vote.
+pub(super) fn non_voter_in(text: &str) -> Option<&'static str> {
+    let lower = text.to_lowercase();
+    NON_VOTERS.split(' ').find(|word| lower.contains(word))
 }
 
 /// Whether a label describes one server: `spare`, `old leader`.

@@ -2,10 +2,11 @@
 //!
 //! The text is cut into pieces (`text`, `notation`, `nested`), a table's header is removed (`table`), each piece is
 //! split into a label and terms (`row`), and the rows together decide which of them are servers (`select`, `headings`).
-//! Whatever the words of a name suggest, a server that differs from the others gets a warning (`pattern`, `warnings`).
+//! A row that may mean something else, such as a server that is not named like the others, is refused (`pattern`, `doubts`).
 
 mod account;
 mod comment;
+mod doubts;
 mod headings;
 mod label;
 mod nested;
@@ -16,14 +17,12 @@ mod select;
 mod table;
 mod term_cells;
 mod text;
-mod warnings;
 
 use serde::Serialize;
 use thiserror::Error;
 
 pub use self::account::{LineKind, LineReading};
 use self::row::Row;
-pub use self::warnings::{LogsWarning, LogsWarningReason};
 use super::{Logs, MAX_NAME_CHARS, MAX_SERVERS, MAX_TEXT_BYTES, ServerLog, id};
 
 /// Most characters of the input that an error repeats.
@@ -108,6 +107,18 @@ pub enum ParseProblem {
     UnknownColumn { found: String },
     #[error("this row has {found} cells for {servers} servers; write - where a server has no entry")]
     UnevenRow { found: usize, servers: usize },
+    #[error("{found:?} is not named like the other servers; rename it if it is one, and otherwise put # before it")]
+    UnusualName { found: String },
+    #[error("{found} may be several terms or one; write \"{}\" or \"[{found}]\"", spaced(found))]
+    JoinedTerms { found: String },
+    #[error("{found:?} may be the current term or an entry; remove a current term, or write all entries alike")]
+    MixedTerms { found: String },
+    #[error(
+        "{found:?} marks a server without a vote, but the analysis counts every log as a voter's; leave that server out"
+    )]
+    NonVoter { found: String },
+    #[error("a comment begins inside a word of {found:?}; put a space before a comment, or remove the # or //")]
+    CommentInWord { found: String },
 }
 
 /// A part of the text that holds at most one log.
@@ -144,10 +155,11 @@ pub(super) fn parse(text: &str) -> Result<Logs, ParseError> {
         return Err(ParseProblem::TextTooLong { limit: MAX_TEXT_BYTES }.on(line));
     }
     let text = text::normalize(text);
-    let (mut skipped, mut warnings) = (Vec::new(), Vec::new());
-    let lines = table::without_header(text::lines(&text), &mut skipped)?;
-    let pieces = nested::pieces(lines, &mut skipped, &mut warnings)?;
-    let rows = select::servers(pieces.iter().map(Row::of).collect(), &mut skipped, &mut warnings)?;
+    doubts::check_lines(&text)?;
+    let mut skipped = Vec::new();
+    let lines = table::without_header(text::lines(&text)?, &mut skipped)?;
+    let pieces = nested::pieces(lines, &mut skipped)?;
+    let rows = select::servers(pieces.iter().map(Row::of).collect(), &mut skipped)?;
     let mut logs: Vec<ServerLog> = Vec::new();
     for row in &rows {
         logs.push(read_log(row, &logs).map_err(|problem| problem.on(row.line))?);
@@ -156,6 +168,8 @@ pub(super) fn parse(text: &str) -> Result<Logs, ParseError> {
     if logs.is_empty() {
         return Err(ParseError { only_comments: has_only_comments(&text), ..ParseProblem::NoLogs.on(1) });
     }
+    doubts::check_names(&rows)?;
+    doubts::check_terms(&rows)?;
     // S1 to Sn keep their numbers in whatever order they are listed.
     if (0..logs.len()).all(|at| logs.iter().any(|log| label::number_in(&log.name) == Some(id(at)))) {
         for log in &mut logs {
@@ -164,11 +178,8 @@ pub(super) fn parse(text: &str) -> Result<Logs, ParseError> {
         logs.sort_by_key(|log| log.server);
     }
     skipped.sort_by_key(|text| text.line);
-    warnings.extend(warnings::about_comments(&text).chain(warnings::about_servers(&rows)));
-    warnings.extend(warnings::about_terms(&rows));
-    warnings.sort_by_key(|warning| warning.line);
     let lines = account::lines(&text, &pieces, &rows, &skipped);
-    Ok(Logs { servers: logs, skipped, lines, warnings })
+    Ok(Logs { servers: logs, skipped, lines })
 }
 
 fn read_log(row: &Row<'_>, earlier: &[ServerLog]) -> Result<ServerLog, ParseProblem> {
@@ -213,6 +224,10 @@ fn ambiguity(found: &str) -> &'static str {
     } else {
         "may or may not be a server; write a log as \"S1: [1 1 2]\" or \"S1: []\", and put # before anything else"
     }
+}
+
+fn spaced(digits: &str) -> String {
+    digits.chars().map(String::from).collect::<Vec<_>>().join(" ")
 }
 
 fn excerpt(text: &str) -> String {

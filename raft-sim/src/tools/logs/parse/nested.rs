@@ -4,18 +4,12 @@ use super::label::{self, Kind};
 use super::row::{Row, has_log, is_separator, outside_brackets, read_terms, split_at_colon, unbracketed};
 use super::table::check_indexes;
 use super::text::Line;
-use super::{
-    LogsWarning, LogsWarningReason, ParseError, ParseProblem, Piece, SkippedKind, SkippedText, is_number, quote,
-};
+use super::{ParseError, ParseProblem, Piece, SkippedKind, SkippedText, is_number, quote};
 
 /// No supported form nests deeper than `{"servers": [{"log": […]}]}`.
 const MAX_DEPTH: usize = 4;
 
-pub(super) fn pieces(
-    lines: Vec<Line>,
-    skipped: &mut Vec<SkippedText>,
-    warnings: &mut Vec<LogsWarning>,
-) -> Result<Vec<Piece>, ParseError> {
+pub(super) fn pieces(lines: Vec<Line>, skipped: &mut Vec<SkippedText>) -> Result<Vec<Piece>, ParseError> {
     let has_terms = |line: &&Line| {
         let row = Row::new(line.number, &line.text);
         let is_note =
@@ -38,9 +32,6 @@ pub(super) fn pieces(
                 match groups(item).filter(|_| is_alone && parts.len() == 1) {
                     Some(groups) => {
                         splitter.add_groups(item, &groups.map_err(|problem| problem.on(line.number))?)?;
-                        if has_two_cuts(field(item).1) {
-                            warnings.push(LogsWarningReason::CutAtCommas.on(line.number, item));
-                        }
                     }
                     None => splitter.add(item, 0)?,
                 }
@@ -236,10 +227,7 @@ fn groups(item: &str) -> Option<Result<Vec<&str>, ParseProblem>> {
         match (are_logs(&groups), are_logs(&other)) {
             (false, true) => return Some(Ok(other)),
             (true, false) => {}
-            _ if other.len() < groups.len() => return ambiguous(),
-            // `1,1 1,1 1` begins like a list with commas.
-            _ if other.len() == groups.len() && !groups[0].contains(' ') => return ambiguous(),
-            _ => {}
+            _ => return ambiguous(),
         }
     }
     Some(Ok(groups))
@@ -248,13 +236,6 @@ fn groups(item: &str) -> Option<Result<Vec<&str>, ParseProblem>> {
 /// Where a line can be cut in two ways, the one counts in which no log's terms decrease.
 fn are_logs(groups: &[&str]) -> bool {
     groups.iter().all(|group| read_terms(group).is_ok_and(|terms| terms.is_sorted()))
-}
-
-/// Whether the terms do not show if the commas or the spaces separate the logs.
-fn has_two_cuts(body: &str) -> bool {
-    let body = unbracketed(body).unwrap_or(body);
-    let is_cut_at = |separator: char| are_logs(&body.split(separator).collect::<Vec<_>>());
-    mixes_separators(body) && is_cut_at(',') == is_cut_at(' ')
 }
 
 /// Whether a text is numbers with a comma alone between some, and spaces alone between others.

@@ -1,17 +1,17 @@
 //! Rewrites other notations for a log as `name: terms`. Each line keeps its position.
 
-use super::is_number;
 use super::label::{self, Kind};
 use super::row::{ARROWS, has_log, split_at_colon, unbracketed};
 use super::table::words;
 use super::term_cells::strip_prefixes;
+use super::{ParseError, is_number};
 
 /// Words that stand for a colon: `S1 has 1 1 2`.
 const VERBS: [&str; 5] = [" is ", " has ", " holds ", "是", "为"];
 /// What may stand before each term: `T1 T2`.
 pub(super) const TERM_PREFIXES: [&str; 3] = ["term", "任期", "t"];
 
-pub(super) fn standardize(lines: &mut [String]) {
+pub(super) fn standardize(lines: &mut [String]) -> Result<(), ParseError> {
     let has_bare_logs = lines.iter().filter_map(|line| subscript(line)).any(|(_, terms)| is_bare_list(terms));
     for line in lines.iter_mut() {
         if line.contains("<<") && line.contains(">>") {
@@ -28,7 +28,7 @@ pub(super) fn standardize(lines: &mut [String]) {
     mark_headings(lines);
     join_items(lines);
     strip_terms(lines);
-    strip_prefixes(lines);
+    strip_prefixes(lines)
 }
 
 pub(super) fn is_server(name: &str) -> bool {

@@ -6,22 +6,18 @@ use super::headings::{self, Position};
 use super::label::{self, Kind};
 use super::row::{Row, has_log, unbracketed};
 use super::table::{check_indexes, words};
-use super::{LogsWarning, LogsWarningReason, ParseError, ParseProblem, SkippedKind, SkippedText, is_number, quote};
+use super::{ParseError, ParseProblem, SkippedKind, SkippedText, is_number, quote};
 
-pub(super) fn servers<'a>(
-    rows: Vec<Row<'a>>,
-    skipped: &mut Vec<SkippedText>,
-    warnings: &mut Vec<LogsWarning>,
-) -> Result<Vec<Row<'a>>, ParseError> {
+pub(super) fn servers<'a>(rows: Vec<Row<'a>>, skipped: &mut Vec<SkippedText>) -> Result<Vec<Row<'a>>, ParseError> {
     let rows = without_dashes(with_names_joined(rows));
     let all = Overview::of(&rows);
     let mut servers: Vec<Row<'a>> = Vec::new();
     for (at, (row, position)) in rows.iter().zip(headings::positions(&rows)).enumerate() {
-        if matches!(position, Position::Title | Position::DoubtfulTitle) {
+        if position == Position::DoubtfulTitle {
+            return Err(ambiguous(row).on(row.line));
+        }
+        if position == Position::Title {
             skipped.push(SkippedKind::Title.of(row.line, row.text));
-            if position == Position::DoubtfulTitle {
-                warnings.push(LogsWarningReason::TitleMayBeServer.on(row.line, row.text));
-            }
             continue;
         }
         let next = rows.get(at + 1).filter(|next| next.line > row.line);
@@ -40,12 +36,10 @@ pub(super) fn servers<'a>(
             Meaning::Server => servers.push(row.clone()),
             // A second title may begin another cluster.
             Meaning::Text if !servers.is_empty() && is_above_unnamed => return Err(ambiguous(row).on(row.line)),
-            Meaning::Text if servers.is_empty() => {
-                skipped.push(SkippedKind::Title.of(row.line, row.text));
-                if position == Position::InGap && !headings::is_plain_title(row) {
-                    warnings.push(LogsWarningReason::TitleMayBeServer.on(row.line, row.text));
-                }
+            Meaning::Text if servers.is_empty() && position == Position::InGap && !headings::is_plain_title(row) => {
+                return Err(ambiguous(row).on(row.line));
             }
+            Meaning::Text if servers.is_empty() => skipped.push(SkippedKind::Title.of(row.line, row.text)),
             Meaning::Text | Meaning::Variable => skipped.push(SkippedKind::Note.of(row.line, row.text)),
             Meaning::Header => skipped.push(SkippedKind::Header.of(row.line, row.text)),
         }

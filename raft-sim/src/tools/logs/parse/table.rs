@@ -208,9 +208,11 @@ fn transposed(header: &Line, columns: &[&str], below: &[Line]) -> Result<(Vec<Li
             }
         }
     }
+    // A single row without an index may have a whole log in each cell: `112`.
+    let (open, close) = if has_indexes || rows.len() > 1 { ("[", "]") } else { ("", "") };
     let line = |(name, log): (&&str, Vec<&str>)| Line {
         number: header.number,
-        text: format!("{name}: [{}]", log.join(" ")),
+        text: format!("{name}: {open}{}{close}", log.join(" ")),
         is_ruled: false,
     };
     Ok((names.iter().zip(logs).map(line).collect(), rows.len()))

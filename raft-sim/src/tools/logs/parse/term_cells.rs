@@ -1,29 +1,41 @@
 //! Rewrites the cells of a table that give a term with a prefix: `T1` becomes `1`. Elsewhere, `T1` can name a server.
 
-use super::is_number;
 use super::label::{self, Kind};
 use super::notation::{TERM_PREFIXES, is_server};
 use super::row::{DELIMITERS, is_placeholder};
-use super::table::{cells, is_corner};
+use super::table::{cells, check_indexes, is_corner};
+use super::{ParseError, ParseProblem, is_number, quote};
 
-pub(super) fn strip_prefixes(lines: &mut [String]) {
-    let mut lines: Vec<&mut String> = lines.iter_mut().filter(|line| line.contains(char::is_alphanumeric)).collect();
-    let texts: Vec<String> = lines.iter().map(|line| line.replace(';', ",")).collect();
+pub(super) fn strip_prefixes(lines: &mut [String]) -> Result<(), ParseError> {
+    let lines: Vec<_> = (1..).zip(lines).filter(|(_, line)| line.contains(char::is_alphanumeric)).collect();
+    let texts: Vec<String> = lines.iter().map(|(_, line)| line.replace(';', ",")).collect();
     let rows: Vec<Vec<&str>> = texts.iter().map(|text| cells(text)).collect();
     let header = rows.windows(2).position(|pair| is_row_below(&pair[0], &pair[1]));
     let has_such_name = texts.iter().any(|text| {
         text.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty()).and_then(term_in).is_some()
     });
-    for (at, line) in lines.iter_mut().enumerate() {
+    let has_indexes =
+        rows.iter().any(|row| row.len() > 1 && is_corner(row[0]) && check_indexes(row[1..].iter().copied()).is_ok());
+    for (at, (number, line)) in lines.into_iter().enumerate() {
         let has_delimiters = texts[at].trim().contains(DELIMITERS);
         let has_terms = match header {
             Some(header) => at > header && is_row_below(&rows[header], &rows[at]),
             None => has_delimiters && !has_such_name && is_row_of_server(&rows[at]),
         };
-        if has_terms {
-            **line = without_prefixes(line, has_delimiters);
+        if !has_terms {
+            continue;
         }
+        // Unless a header says what each column is, `T3` in `S1, T3, 1, 1` may be the current term.
+        if let Some(cell) = rows[at].iter().find(|cell| term_in(cell).is_some())
+            && header.is_none()
+            && !has_indexes
+            && rows[at].iter().any(|cell| is_number(cell))
+        {
+            return Err(ParseProblem::MixedTerms { found: quote(cell) }.on(number));
+        }
+        *line = without_prefixes(line, has_delimiters);
     }
+    Ok(())
 }
 
 /// Whether `header` names a server for each column, and `row` has their entries at one index.

@@ -1,7 +1,7 @@
 //! Cuts a text into lines without comments and markup.
 
 use super::row::is_placeholder;
-use super::{comment, is_number, label, notation};
+use super::{ParseError, comment, is_number, label, notation};
 
 /// A line with content. A list that is written over several lines counts as one, and keeps its line ends.
 pub(super) struct Line {
@@ -13,9 +13,9 @@ pub(super) struct Line {
 }
 
 /// The lines of a normalized text.
-pub(super) fn lines(text: &str) -> Vec<Line> {
+pub(super) fn lines(text: &str) -> Result<Vec<Line>, ParseError> {
     let mut raw: Vec<String> = text.lines().map(without_markup).collect();
-    notation::standardize(&mut raw);
+    notation::standardize(&mut raw)?;
     if is_semicolon_table(&raw) {
         raw = raw.iter().map(|line| line.replace(';', "\t")).collect();
     }
@@ -43,7 +43,7 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
     if let [at] = rules[..] {
         lines[at].is_ruled = true;
     }
-    lines
+    Ok(lines)
 }
 
 /// Unifies line ends, turns full-width characters into ASCII, and drops invisible ones.
