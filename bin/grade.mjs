@@ -104,9 +104,7 @@ async function readSource(file, name) {
   try {
     const bytes = await readBytes(file);
     if (/\.wasm$/i.test(file) || WASM_MAGIC.equals(bytes.subarray(0, WASM_MAGIC.length))) return bytes;
-    const text = await decode(bytes);
-    if (text.includes('\0')) throw new Error('it is not a text file');
-    return text;
+    return await decode(bytes);
   } catch (error) {
     throw unreadable(name, error);
   }

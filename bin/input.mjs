@@ -1,8 +1,10 @@
 // What the commands read.
 
-import { readFileSync } from 'node:fs';
-import { buffer } from 'node:stream/consumers';
+import { createReadStream } from 'node:fs';
 import { CommandError } from './command.mjs';
+
+/** The size of the largest recording. A scenario, a post and a learner's module are smaller. */
+const MAX_FILE_MIB = 16;
 
 /** The arguments are wrong. */
 export class UsageError extends CommandError {
@@ -11,21 +13,34 @@ export class UsageError extends CommandError {
 }
 
 /**
- * Reads a file in any encoding that the page reads. It refuses a compressed one.
+ * Reads a file in UTF-8, or in UTF-16 with a byte order mark.
  *
  * @param {string} file `-` is the standard input.
  * @returns {Promise<string>}
  */
 export const readText = async (file) => decode(await readBytes(file));
 
-/** @type {(file: string) => Promise<Uint8Array>} */
-export const readBytes = async (file) => (file === '-' ? buffer(process.stdin) : readFileSync(file));
+/**
+ * Stops at the size limit, also on a pipe, whose size is not known in advance.
+ *
+ * @type {(file: string) => Promise<Uint8Array>}
+ */
+export async function readBytes(file) {
+  const chunks = [];
+  let size = 0;
+  for await (const chunk of file === '-' ? process.stdin : createReadStream(file)) {
+    size += chunk.length;
+    if (size > MAX_FILE_MIB * 2 ** 20) throw new Error(`the file has more than ${MAX_FILE_MIB} MiB, the size limit`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
+}
 
 /** @type {(bytes: Uint8Array) => Promise<string>} */
 export async function decode(bytes) {
   /** @type {typeof import('../www/src/publish/markdown/recorder.js')} */
-  const { decodeFile } = await import(new URL('../dist/recorder.js', import.meta.url).href);
-  return decodeFile(bytes);
+  const { decodeText } = await import(new URL('../dist/recorder.js', import.meta.url).href);
+  return decodeText(bytes);
 }
 
 /** @type {(option: string, text: string, min: number, max: number) => number} */

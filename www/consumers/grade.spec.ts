@@ -221,7 +221,7 @@ test.for([
   ['grade my-raft.js --stage 1 --out x', 'grade has no option --out'],
   ['grade missing.js --stage 1 --json', 'cannot read missing.js: there is no such file'],
   ['grade . --stage 1', 'cannot read .: it is a folder'],
-  ['grade binary.js --stage 1', 'cannot read binary.js: it is not a text file'],
+  ['grade binary.js --stage 1', 'cannot read binary.js: the file is not UTF-8 or UTF-16 text'],
   ['grade my-raft.ts --stage 1', 'my-raft.ts is TypeScript'],
   ['grade failure.json --stage 1', 'failure.json is not JavaScript'],
   ['compile my-raft.js --json', 'compile has no option --json'],

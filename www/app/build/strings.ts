@@ -58,6 +58,8 @@ const en = {
   tooLarge: (kB: number): string => `The code is larger than ${kB} kB. Your own code is unchanged.`,
   tooLargeToShare: (kB: number): string => `A link holds at most ${kB} kB of code. Download the file instead.`,
   unreadable: (name: string): string => `${name} could not be read. Choose it again.`,
+  notText: (name: string): string =>
+    `${name} could not be read as UTF-8 or UTF-16 text. Save it as UTF-8 or decompress it, and choose it again.`,
   notCode: (name: string): string =>
     `${name} is neither a JavaScript file nor a failure file. Your own code is unchanged.`,
   notModule: (name: string): string =>
@@ -220,6 +222,7 @@ const zh: Strings = {
   tooLarge: (kB) => `代码超过了 ${kB} kB。你自己的代码没有改动。`,
   tooLargeToShare: (kB) => `链接最多容纳 ${kB} kB 代码，请改为下载文件。`,
   unreadable: (name) => `无法读取 ${name}，请重新选择。`,
+  notText: (name) => `无法按 UTF-8 或 UTF-16 文本读取 ${name}。请另存为 UTF-8（压缩文件请先解压）后重新选择。`,
   notCode: (name) => `${name} 既不是 JavaScript 文件，也不是失败记录文件。你自己的代码没有改动。`,
   notModule: (name) => `${name} 不是 WebAssembly 模块。请打开构建生成的 .wasm 文件。`,
   notCompiled: (name) => `本页面不能编译 ${name}。请按项目 README 构建，再打开 .wasm 文件。你自己的代码没有改动。`,

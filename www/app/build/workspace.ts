@@ -3,8 +3,8 @@
 import STARTER from '../../../build/starter.js?raw';
 import type { Source, Stage, Trial } from '../../src/course/grader/types.js';
 import { isWasm, MAX_MODULE_MB } from '../../src/course/grader/wasm/limits.js';
+import { readText } from '../../src/engine/formats/decode.js';
 import { copyText } from '../../src/util/clipboard.js';
-import { readText } from '../../src/util/decode.js';
 import { download } from '../../src/util/download.js';
 import { hashOf, packCode, unpackCode } from './address.js';
 import type { CodeEditor } from './code-editor.js';
@@ -135,9 +135,9 @@ export class Workspace {
     if (/\.(rs|go)$/i.test(name)) return this.#refuse((t) => t.notCompiled(name));
     if (file.size > MAX_FILE_BYTES) return this.#refuse((t) => t.tooLarge(MAX_KB));
     const text = await readText(file).catch(() => null);
-    if (text === null) this.#refuse((t) => t.unreadable(name));
+    if (text === null) this.#refuse((t) => t.notText(name));
     else if (/\.json$/i.test(name) || /^\s*\{\s*"/.test(text)) this.#openFailureFile(name, text);
-    else if (text.trim() === '' || text.includes('\0')) this.#refuse((t) => t.notCode(name));
+    else if (text.trim() === '') this.#refuse((t) => t.notCode(name));
     else if (isTooLarge(text)) this.#refuse((t) => t.tooLarge(MAX_KB));
     else this.#replace(text, (t) => t.opened(name));
   }

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
+import { readText } from '../../src/engine/formats/decode.js';
 import type { Language } from '../../src/i18n/index.js';
 import { plainText } from '../../src/model/lessons/lesson.js';
-import { readText } from '../../src/util/decode.js';
 import { challengeHash, exercisesHash } from './address.js';
 import { attempts } from './attempts.js';
 import { EMPTY_INDEX, type Entry, LEVELS, loadIndex, nextOf, type Result, storedResults, tasksOf } from './index.js';

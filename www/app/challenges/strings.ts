@@ -24,7 +24,8 @@ const en = {
   openFile: 'Open a challenge file',
   howToWrite: 'How to write one',
   fileTooLarge: (name: string, kB: number): string => `${name} is larger than ${kB} kB. Choose a challenge file.`,
-  fileUnreadable: (name: string): string => `${name} could not be read. Choose it again.`,
+  fileUnreadable: (name: string): string =>
+    `${name} could not be read as UTF-8 or UTF-16 text. Save it as UTF-8 or decompress it, and choose it again.`,
   all: 'All challenges',
   place: 'This challenge',
   placeOnPath: (number: number, all: number): string => `Course: part ${number} of ${all}`,
@@ -75,7 +76,7 @@ const zh: Strings = {
   openFile: '打开挑战文件',
   howToWrite: '编写方法（英文）',
   fileTooLarge: (name, kB) => `${name} 超过了 ${kB} kB，请选择挑战文件。`,
-  fileUnreadable: (name) => `无法读取 ${name}，请重新选择。`,
+  fileUnreadable: (name) => `无法按 UTF-8 或 UTF-16 文本读取 ${name}。请另存为 UTF-8（压缩文件请先解压）后重新选择。`,
   all: '全部挑战',
   place: '当前挑战',
   placeOnPath: (number, all) => `入门课程第 ${number} / ${all} 关`,

@@ -341,7 +341,7 @@ test('a failure file replays after a click, and other files are refused', async 
     ['a.json', '{"a', 'not a failure file'],
     ['b.json', JSON.stringify({ ...file, version: 3 }), 'version'],
     ['c.json', JSON.stringify({ ...file, trial: { ...file.trial, servers: 1e9 } }), 'trial.servers'],
-    ['d.png', 'PNG\0', 'neither'],
+    ['d.png', 'PNG\0', 'Save it as UTF-8'],
     ['e.js', 'x'.repeat(600_000), 'larger than 500 kB'],
   ] as const) {
     await chooseFile(page, name, text);

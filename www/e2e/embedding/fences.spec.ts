@@ -222,13 +222,13 @@ test('`cluster.seek` reaches any step of the script of a plain figure', async ()
   expect(problems).toEqual([]);
 });
 
-test('a file in GBK or UTF-16 keeps its caption, and a doubtful line is reported in the console', async () => {
+test('a file in UTF-8 or UTF-16 keeps its caption, and a doubtful line is reported in the console', async () => {
   const { page } = await post('<raft-playground show="caption" start="1"></raft-playground>');
   const warnings: string[] = [];
   page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()));
   const figure = page.locator('raft-playground');
   for (const [name, body, text] of [
-    ['a.raft', Buffer.from('elect S1\nread y.\n> \xc8\xd5\xd6\xbe', 'latin1'), '日志'],
+    ['a.raft', Buffer.from('elect S1\nread y.\n> 日志'), '日志'],
     ['b.raft', Buffer.from('\ufeffelect S1\n> 任期', 'utf16le'), '任期'],
   ] as const) {
     await page.route(`**/${name}`, (route) => route.fulfill({ body }));

@@ -12,7 +12,6 @@ export const PAGE = {
   badPreset: ['invalidScenario', 'preset must be paper or production, got "{got}"'],
   badRuleSwitch: ['invalidScenario', 'rule must be on or off, got "{got}"'],
   onlyComments: ['invalidScenario', 'there is no scenario, since every line is a comment'],
-  compressedFile: ['invalidScenario', 'the file is compressed ({format}); decompress it first'],
   textNotJson: ['invalidScenario', 'this is not JSON: {cause}'],
   nothingToCompare: ['invalidScenario', 'compare needs a scenario that names a rule'],
   stepNeverReached: ['invalidScenario', 'step {step} of the lesson is never reached'],

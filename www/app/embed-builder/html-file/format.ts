@@ -1,6 +1,7 @@
 // What lets the Embed page reopen a figure's HTML file. This is stored data: see docs/reference/compatibility.md.
 
-import { readText } from '../../../src/util/decode.js';
+import { failureOf } from '../../../src/engine/error.js';
+import { readText } from '../../../src/engine/formats/decode.js';
 
 const VERSION = 1;
 export const MAX_BYTES = 16 * 1024 * 1024;
@@ -39,7 +40,7 @@ export const sourceTags = (address: string): string => `<meta name="raft-playgro
 export async function addressIn(file: Blob): Promise<string> {
   if (file.size > MAX_BYTES) throw new FigureFileError('tooLarge');
   const text = await readText(file).catch((cause) => {
-    throw new FigureFileError('unreadable', { cause });
+    throw new FigureFileError(failureOf(cause).reason === 'notText' ? 'notOurs' : 'unreadable', { cause });
   });
   // Other files are refused without downloading the parser.
   if (!text.includes('raft-playground-file')) throw new FigureFileError('notOurs');

@@ -1,6 +1,6 @@
 // Runs tasks concurrently, a time slice of each in turn, so that it can report progress and receive cancellations.
 
-import { failureOf, isErrorShape } from '../error.js';
+import { failureOf, isErrorShape, RaftError } from '../error.js';
 import type { Failure, Reply, Request, TaskName } from './protocol.js';
 import { begin } from './tasks.js';
 
@@ -79,9 +79,9 @@ export class Server {
   }
 }
 
-/** Anything but the error shape of the Rust side, or a module that does not fit the glue, is a bug of ours. */
+/** Anything but a `RaftError` or the error shape of the Rust side is a bug of ours. */
 function failure(task: TaskName, error: unknown): Failure {
-  if (isErrorShape(error) || failureOf(error).reason === 'engineNotLoaded') return failureOf(error);
+  if (isErrorShape(error) || error instanceof RaftError) return failureOf(error);
   const trap = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const message = `the workshop has failed at “${task}”, which is a bug in raft-playground (${trap})`;
   return { code: 'panic', message, details: { task, trap } };

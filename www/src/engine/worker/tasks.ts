@@ -1,9 +1,9 @@
 // The work itself, in slices. Each task has an instance of its own: a panic in one disturbs no other, and its memory goes when
 // it ends.
 
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 import { createGlue, type Glue, type Judging, type Sweeping } from '../../generated/workshop-glue.js';
-import { compressionOf, decodeText, readText, utf16Of } from '../../util/decode.js';
-import { failureOf } from '../error.js';
+import { decodeText } from '../formats/decode.js';
 import { instantiate } from '../loading/load.js';
 import { engineError } from '../reasons.js';
 import type { SweepResult, SweepSummary, TaskName, Tasks } from './protocol.js';
@@ -120,26 +120,24 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
 
 /** Yields until a file has been read. */
 function* textOf(file: string | Blob, name: string): Generator<undefined, string> {
-  return typeof file === 'string' ? file : yield* loaded(readText(file), name);
+  return typeof file === 'string' ? file : decodeText(yield* bytesOf(file, name));
 }
 
-/** A text or a file as UTF-8. The reader of histories itself keeps stray bytes apart, and warns of them. */
+/** The reader of histories takes UTF-8, and knows which lines of a log may hold other bytes. */
 function* utf8Of(file: string | Blob, name: string): Generator<undefined, Uint8Array> {
   if (typeof file === 'string') return new TextEncoder().encode(file);
-  const bytes = new Uint8Array(yield* loaded(file.arrayBuffer(), name));
-  const format = compressionOf(bytes);
-  if (format) throw failureOf(engineError('compressedHistory', { format }));
-  return utf16Of(bytes) ? new TextEncoder().encode(decodeText(bytes)) : bytes;
+  const bytes = yield* bytesOf(file, name);
+  return getBOMEncoding(bytes) ? new TextEncoder().encode(decodeText(bytes)) : bytes;
 }
 
-function* loaded<T>(reading: Promise<T>, name: string): Generator<undefined, T> {
-  let read: PromiseSettledResult<T> | undefined;
-  void Promise.allSettled([reading]).then(([result]) => {
+function* bytesOf(file: Blob, name: string): Generator<undefined, Uint8Array> {
+  let read: PromiseSettledResult<ArrayBuffer> | undefined;
+  void Promise.allSettled([file.arrayBuffer()]).then(([result]) => {
     read = result;
   });
   while (!read) yield;
-  if (read.status === 'fulfilled') return read.value;
-  throw failureOf(engineError('notLoaded', { name, cause: String(read.reason) }, null));
+  if (read.status === 'fulfilled') return new Uint8Array(read.value);
+  throw engineError('notLoaded', { name, cause: String(read.reason) }, null);
 }
 
 /** A level is one slice: the search for an order cannot be paused. */

@@ -80,9 +80,9 @@ test('a violation names the lines and indexes of the file', async () => {
   expect(level?.locations.at(-1)).toEqual({ id: 2, line: 7, index: 25, returnLine: 8, returnIndex: 26 });
 });
 
-test('a compressed history is refused as such', async () => {
+test('a compressed history is refused, with the remedy', async () => {
   const file = new Blob([gzipSync(history('starts-at-zero.edn'))]);
-  const refusal = { code: 'invalidHistory', message: expect.stringContaining('is compressed (gzip)') };
+  const refusal = { code: 'invalidHistory', message: expect.stringContaining('decompress it') };
   expect(await error(() => workshop.check(file))).toMatchObject(refusal);
   expect(await error(() => workshop.readHistory(file))).toMatchObject(refusal);
 });

@@ -1,7 +1,7 @@
 // What a recorded run needs to stand in for the engine in a figure.
 
+import { readText } from '../../engine/formats/decode.js';
 import { encodeLink, GZIP_MAGIC, unpack } from '../../engine/formats/link.js';
-import { readText } from '../../util/decode.js';
 import { hashOf } from '../../util/hash.js';
 
 export const DATA_URL = 'data:application/gzip;base64,';

@@ -450,7 +450,6 @@ describe('encodings', () => {
 
   testSample([
     ['gbk', latin1(page('<meta charset=gb2312>', '\xc8\xd5\xd6\xbe')), '日志'],
-    ['gbk', latin1(page('', '\xc8\xd5\xd6\xbe')), '日志'],
     [
       'shift_jis',
       latin1(page('<meta http-equiv=Content-Type content="text/html; charset=Shift_JIS">', '\x95\x5c')),
@@ -472,6 +471,11 @@ describe('encodings', () => {
     const { bytes, notes } = await bake(latin1(`${HEAD}\xe9<p>\xff${fence(TEXT)}${fence('> \xe9lu')}`));
     expect(bytes.toString('latin1')).toMatch(/<body>\xe9<p>\xff<script.*\xe9lu\n<\/code><\/pre>$/s);
     expect(notes).toEqual([expect.stringMatching(/^error .*not valid utf-8/)]);
+  });
+
+  test('the encoding of a page that names none is not guessed', async () => {
+    const { plan, notes } = await bake(latin1(page('', '\xc8\xd5\xd6\xbe')));
+    expect([plan.baked, notes]).toEqual([[], [expect.stringMatching(/^error .*save the page as UTF-8/)]]);
   });
 
   test('a page in an encoding with escape sequences is refused', async () => {

@@ -116,6 +116,6 @@ test.each([
   ['latin1', '80', '€'],
 ])('a page in %s is decoded as a browser does', (charset, hex, text) => {
   const head = `<meta charset="${charset}"><p>`;
-  const { source } = readPage(Buffer.concat([Buffer.from(head), Buffer.from(hex, 'hex'), Buffer.from('</p>')]));
+  const source = readPage(Buffer.concat([Buffer.from(head), Buffer.from(hex, 'hex'), Buffer.from('</p>')]));
   expect([source.text, canSplice(source)]).toEqual([`${head}${text}</p>`, true]);
 });

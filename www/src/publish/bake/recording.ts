@@ -2,12 +2,11 @@
 
 import { gunzipSync } from 'node:zlib';
 import { sourceOf } from '../../element/attributes.js';
+import { decodeText } from '../../engine/formats/decode.js';
 import { GZIP_MAGIC } from '../../engine/formats/link.js';
-import { decodeFile } from '../../model/read-file.js';
 import { DATA_URL, sourceKey } from '../../model/recorded/figure-file.js';
 import type { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { hasOnlyOptions } from '../../model/text-form/options.js';
-import { decodeText } from '../../util/decode.js';
 import type { Attributes } from '../markdown/markup.js';
 import { recordElement } from '../markdown/recorder.js';
 import { asElement, runsIn } from '../picture/picture-input.js';
@@ -29,7 +28,7 @@ export async function record(attributes: Attributes, addresses: Addresses, maxSt
   const file = isFile ? addresses.read(src) : undefined;
   if (isFile && !file) throw new NeedsEngine(`${src} is not a file of this site`);
   if (isFile && source !== undefined) throw new NeedsEngine('it has both a text and src');
-  const options = { allEvents: false, maxSteps, srcText: file && decodeFile(file) };
+  const options = { allEvents: false, maxSteps, srcText: file && decodeText(file) };
   const key = JSON.stringify([attributes, options]);
   const recording = recordings.get(key) ?? recordElement(attributes, options);
   recordings.set(key, recording);

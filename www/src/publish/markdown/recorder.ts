@@ -14,8 +14,7 @@ import { checkOptions, inOptionLine } from './options.js';
 import { inFile } from './place.js';
 import { progressLines } from './progress.js';
 
-export { decodeFile } from '../../model/read-file.js';
-export { decodeText } from '../../util/decode.js';
+export { decodeText } from '../../engine/formats/decode.js';
 export { markup } from './markup.js';
 export { figureWarnings, warningsIn } from './warnings.js';
 

@@ -1,3 +1,4 @@
+import { RaftError } from '../../engine/error.js';
 import { engineError } from '../../engine/reasons.js';
 import { pageError } from '../../model/reasons.js';
 import { takeOrFetch } from '../../util/prefetch.js';
@@ -10,6 +11,8 @@ export async function download<T>(src: string, read: (response: Response) => Pro
     if (response.ok) return await read(response);
     reason = response.status;
   } catch (cause) {
+    // The file has arrived, and `read` has refused it.
+    if (cause instanceof RaftError) throw cause;
     reason = cause instanceof Error ? cause.message : cause;
   }
   throw typeof reason === 'number'

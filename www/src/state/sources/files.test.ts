@@ -15,13 +15,10 @@ const open = async (name: string, contents: BlobPart, language = en) =>
 
 test.for([
   ['gzip', gzipSync(HISTORY)],
-  ['zip', Buffer.from('504b03041400', 'hex')],
-  ['zstd', Buffer.from('28b52ffd0458', 'hex')],
-  ['xz', Buffer.from('fd377a585a00', 'hex')],
-  ...[...'123456789'].map((level) => ['bzip2', Buffer.from(`BZh${level}1AY&SY`)] as const),
-] as const)('a file in %s is refused as compressed', async ([format, bytes]) => {
-  await expect(open('history', bytes)).rejects.toThrow(`history is compressed (${format})`);
-  await expect(open('history', bytes, zh)).rejects.toThrow(`是压缩文件（${format}）`);
+  ['Windows-1252', Buffer.from('elect S1\n> A eleição', 'latin1')],
+] as const)('a file in %s is refused, with the remedy', async ([, bytes]) => {
+  await expect(open('story', bytes)).rejects.toThrow(/story.*save it as UTF-8, or decompress it/);
+  await expect(open('story', bytes, zh)).rejects.toThrow('请另存为 UTF-8');
 });
 
 test.for([

@@ -2,8 +2,8 @@ import { MAX_JSON } from '../../engine/arguments.js';
 import type { Run } from '../../engine/run.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { HistoryFile } from '../../model/clients/history-file.js';
-import { compressionOf, decodeText } from '../../util/decode.js';
 import { errorText, loadModule } from '../failure.js';
+import { readChosenFile } from './chosen-file.js';
 import { detectKind } from './file-kind.js';
 import { openSource, type Source } from './source.js';
 
@@ -30,21 +30,14 @@ interface OpenedRun {
 export async function openFile(file: File, t: PanelStrings): Promise<OpenedRun | HistoryFile> {
   const words = t.share;
   const { name, size } = file;
-  if (size > MAX_FILE) throw new Error(words.tooLarge(name, size, MAX_FILE));
-  const contents = await file.arrayBuffer().catch(() => {
-    throw new Error(words.unreadable(name));
-  });
-  const bytes = new Uint8Array(contents);
-  const compression = compressionOf(bytes);
-  if (compression) throw new Error(words.compressed(name, compression));
-  const text = decodeText(bytes);
+  const text = await readChosenFile(file, MAX_FILE, t);
   const kind = detectKind(name, text);
   if (kind.is !== 'trace' && kind.is !== 'history' && kind.is !== 'recordedRun' && size > MAX_RUN)
     throw new Error(words.tooLarge(name, size, MAX_RUN));
   if (kind.is === 'notJson') throw new Error(words.notJson(name, kind.why));
   if (kind.is === 'foreign' || kind.is === 'emptyFile' || kind.is === 'fenced') throw new Error(words[kind.is](name));
   try {
-    if (kind.is === 'history') return await openHistory(text, name, t);
+    if (kind.is === 'history') return await openHistory(text, name);
     if (kind.is === 'trace') return await openTrace(text, name, t);
     return await openRun(text, words.opened(name), false);
   } catch (error) {
@@ -52,9 +45,8 @@ export async function openFile(file: File, t: PanelStrings): Promise<OpenedRun |
   }
 }
 
-async function openHistory(text: string, name: string, t: PanelStrings): Promise<HistoryFile> {
+async function openHistory(text: string, name: string): Promise<HistoryFile> {
   const history = await (await loadWorkshop()).readHistory(text);
-  if (history.operations.length === 0) throw new Error(t.history.file.noOperations);
   return { name, text, history, initial: '', nilMatchesAny: false };
 }
 

@@ -1,5 +1,6 @@
 // Opens the source of an element that has the attribute `recorded`.
 
+import { readText } from '../../engine/formats/decode.js';
 import { decodeLink } from '../../engine/formats/link.js';
 import { engineError } from '../../engine/reasons.js';
 import type { Run } from '../../engine/run.js';
@@ -7,7 +8,6 @@ import { displayOf, withDisplay } from '../../model/figure/display.js';
 import type { FigureOptions } from '../../model/figure/figure.js';
 import { DATA_URL, sourceKey, unzipped } from '../../model/recorded/figure-file.js';
 import { RecordedRun } from '../../model/recorded/recorded-run.js';
-import { readText } from '../../util/decode.js';
 import { isLoadFailure, loadModule } from '../failure.js';
 import { packedRun, textOf } from './built-in-runs.js';
 import { download } from './download.js';

@@ -13,11 +13,11 @@ test.each(['text', 'script'])('in a scenario that is given as %s, a null field g
   }
 });
 
-test('a compressed file in src is refused as such', async () => {
+test('a compressed file in src is refused, with the remedy', async () => {
   vi.stubGlobal('document', { baseURI: 'https://example.org/' });
   vi.stubGlobal('fetch', async () => new Response(gzipSync('elect S1')));
   onTestFinished(() => void vi.unstubAllGlobals());
   const failure = await openSource({ src: 'story.raft.gz' }).then(() => expect.unreachable(), failureOf);
-  expect(failure).toMatchObject({ code: 'invalidScenario', message: expect.stringContaining('is compressed (gzip)') });
-  expect(zh.error(failure)).toContain('压缩文件（gzip）');
+  expect(failure).toMatchObject({ code: 'invalidScenario', message: expect.stringContaining('decompress it') });
+  expect(zh.error(failure)).toContain('请先解压');
 });

@@ -1,13 +1,12 @@
 import stripJsonComments from 'strip-json-comments';
+import { readText } from '../../engine/formats/decode.js';
 import { can, type Run } from '../../engine/run.js';
 import { Cluster, type ClusterConfig, MAX_SERVERS } from '../../engine.js';
 import { isPreset, PRESETS, SPARES } from '../../model/cluster/presets.js';
 import { displayIn, withDisplay } from '../../model/figure/display.js';
-import { decodeFile } from '../../model/read-file.js';
 import { pageError } from '../../model/reasons.js';
 import { DEFAULT_JSON_VERSION } from '../../model/text-form/compiler/versions.js';
 import type { CompiledLine } from '../../model/text-form/script.js';
-import { readText } from '../../util/decode.js';
 import { parseJsonc } from '../../util/json.js';
 import { loadModule } from '../failure.js';
 import { download } from './download.js';
@@ -111,10 +110,7 @@ async function openRun(source: Source): Promise<Run> {
   if (source.script !== undefined) return openInPlace(source.script, source);
   if (source.file) return openText(await readText(source.file), source);
   if (source.src?.startsWith('#')) return openLink(source.src, source);
-  if (source.src !== undefined) {
-    const contents = await download(source.src, (response) => response.arrayBuffer());
-    return openText(decodeFile(new Uint8Array(contents)), source);
-  }
+  if (source.src !== undefined) return openText(await download(source.src, readText), source);
   if (source.scenario !== undefined) return openBuiltIn(source.scenario, source);
   const { servers = DEFAULT_SERVERS, spares, seed, preset } = source;
   // The cast is unchecked, because the engine validates the configuration and has its own error messages.

@@ -1,8 +1,8 @@
+import { readText } from '../../../engine/formats/decode.js';
 import { closestName } from '../../../engine/spelling.js';
 import { pageError } from '../../../model/reasons.js';
 import { loadModule } from '../../../state/failure.js';
 import { download } from '../../../state/sources/download.js';
-import { readText } from '../../../util/decode.js';
 import { type Challenge, checkedChallenge } from '../../challenge/index.js';
 
 const isText = (name: string): boolean => /\n|^\s*\{/.test(name);

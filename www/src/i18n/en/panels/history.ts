@@ -109,7 +109,6 @@ export const history = {
       `No write explains the value ${value}. If every key starts as ${value}, enter it as the initial value.`,
     tryNil:
       'A read of nil counts as “the key is unset” here. For the reading of Knossos, tick “nil matches any value”.',
-    noOperations: 'it has no client operations',
     warnings: (warnings: number): string => count(warnings, 'warning'),
     chartLabel: 'Client operations in the file. The arrow keys move between them, and plus and minus zoom.',
     hint: 'Point at an operation or use the arrow keys to see its lines in the file.',

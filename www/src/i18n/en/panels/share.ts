@@ -70,7 +70,6 @@ export const share = {
     `${name} has ${decimal(Math.ceil(bytes / 1e6))} MB; files of up to ${decimal(Math.floor(max / 1e5) / 10)} MB can be opened.`,
   emptyFile: (name: string): string => `${name} is empty.`,
   unreadable: (name: string): string => `${name} could not be read.`,
-  compressed: (name: string, format: string): string => `${name} is compressed (${format}). Decompress it first.`,
   fenced: (name: string): string => `${name} has JSON inside a Markdown code fence. Keep only the JSON.`,
   notJson: (name: string, why: string): string =>
     `${name} is not JSON, or is truncated (${why}). Choose a recording, scenario or trace.`,

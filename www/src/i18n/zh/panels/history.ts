@@ -90,7 +90,6 @@ export const history: PanelWords['history'] = {
     nilHint: '与 Knossos 一致：读到 nil 视为结果未知。不勾选时，读到 nil 表示键未设置。',
     tryInitial: (value) => `没有哪次写入能解释读到的 ${value}。如果每个键的初始值是 ${value}，请填入“初始值”。`,
     tryNil: '这里把读到 nil 视为“键未设置”。如需与 Knossos 一致，请勾选“nil 匹配任意值”。',
-    noOperations: '其中没有客户端操作',
     warnings: (warnings) => `${warnings} 条警告`,
     chartLabel: '文件中的客户端操作。方向键切换操作，加号和减号缩放。',
     hint: '悬停或用方向键选择操作，可查看它在文件中的行号。',

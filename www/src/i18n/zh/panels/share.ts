@@ -59,7 +59,6 @@ export const share: PanelWords['share'] = {
     `${name} 有 ${n(Math.ceil(bytes / 1e6))} MB；可以打开不超过 ${n(Math.floor(max / 1e5) / 10)} MB 的文件。`,
   emptyFile: (name: string): string => `${name} 是空的。`,
   unreadable: (name: string): string => `无法读取 ${name}。`,
-  compressed: (name, format) => `${name} 是压缩文件（${format}），请先解压。`,
   fenced: (name) => `${name} 中的 JSON 包在 Markdown 代码块里，请只保留 JSON 本身。`,
   notJson: (name: string, why: string): string =>
     `${name} 不是 JSON，或在复制时被截断（${why}）。可以打开录制、场景或轨迹。`,

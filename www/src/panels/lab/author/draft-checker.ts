@@ -1,13 +1,11 @@
 import { failureOf } from '../../../engine/error.js';
 import { RaftError } from '../../../engine.js';
 import type { AuthorWords } from '../../../i18n/en/panels/author.js';
-import type { PanelStrings } from '../../../i18n/index.js';
 import type { Scenario } from '../../../model/index.js';
 import type { Problem } from '../../../model/scenario-problem.js';
 import type { AuthorState } from '../../../state/author-state.js';
-import { compressionOf, decodeText } from '../../../util/decode.js';
 import type { AuthorDraft, Trial } from './author.js';
-import { finished, MAX_SCENARIO, type Times } from './draft.js';
+import { finished, type Times } from './draft.js';
 import { dryRun, linkTo } from './dry-run.js';
 import type { JsonEditor } from './editor.js';
 import { layOut } from './layout-json.js';
@@ -166,19 +164,6 @@ export class DraftChecker {
     this.#editor.text = text;
     // The editor normalises line endings, and error positions refer to its text.
     this.#onInput(this.#editor.text);
-  }
-
-  /** Reads a file. Throws a translated error if it is too large, unreadable or compressed. */
-  async read(file: File, words: PanelStrings['share']): Promise<string> {
-    const { name, size } = file;
-    if (size > MAX_SCENARIO) throw new Error(words.tooLarge(name, size, MAX_SCENARIO));
-    const contents = await file.arrayBuffer().catch(() => {
-      throw new Error(words.unreadable(name));
-    });
-    const bytes = new Uint8Array(contents);
-    const compression = compressionOf(bytes);
-    if (compression) throw new Error(words.compressed(name, compression));
-    return decodeText(bytes);
   }
 
   dispose(): void {

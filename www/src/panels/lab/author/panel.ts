@@ -11,6 +11,7 @@ import { beginsModified } from '../../../state/queries/modified.js';
 import type { BranchStep } from '../../../state/runs/undo-stack.js';
 import { addressWith, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../../state/sharing/addresses.js';
 import { embedHtml } from '../../../state/sharing/embedding.js';
+import { readChosenFile } from '../../../state/sources/chosen-file.js';
 import type { Mount, PaneHooks, PanelContext } from '../../../ui/panel.js';
 import { dispatch } from '../../../ui/view.js';
 import { download } from '../../../util/download.js';
@@ -24,6 +25,7 @@ import {
   captioned,
   finished,
   inserted,
+  MAX_SCENARIO,
   moved,
   named,
   titled,
@@ -285,7 +287,7 @@ class AuthorPanel {
   async #open([file]: readonly File[]): Promise<void> {
     const { t } = this.#host;
     if (!file) return;
-    const text = await this.#checker.read(file, t.share);
+    const text = await readChosenFile(file, MAX_SCENARIO, t);
     // The editor is shown only with a draft.
     if (!this.#author.draft && this.#cluster && isTooLong(this.#cluster)) {
       this.#author.isRecording = false;

@@ -10,8 +10,21 @@ export { escaped, startTag } from './tags.js';
 /** Finds each `pre` in HTML that has not been parsed. The group is the name of its tag. */
 export const PRE_ELEMENTS = /<((?:marp-)?pre)\b.*?<\/(?:marp-)?pre>/gis;
 
-export const parseHtml = (text: string, { locations = true } = {}): Document =>
-  parse(text, { treeAdapter: adapter, sourceCodeLocationInfo: locations });
+/** Selectors recurse, and the parser's time grows with the square of the depth. */
+const MAX_DEPTH = 1_000;
+
+/** Throws as soon as elements are nested too deeply. */
+export function parseHtml(text: string, { locations = true } = {}): Document {
+  let depth = 0;
+  const treeAdapter: typeof adapter = {
+    ...adapter,
+    onItemPush() {
+      if (++depth > MAX_DEPTH) throw new Error(`this page nests more than ${MAX_DEPTH} elements, the nesting limit`);
+    },
+    onItemPop: () => depth--,
+  };
+  return parse(text, { treeAdapter, sourceCodeLocationInfo: locations });
+}
 
 export const all = (root: ParentNode, selector: string): Element[] => css.selectAll<AnyNode, Element>(selector, root);
 export const first = (root: ParentNode, selector: string): Element | null =>

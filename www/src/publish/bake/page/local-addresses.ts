@@ -1,15 +1,15 @@
 // Warns of code that was copied from an Embed page on the author's own computer.
 
-import { utf16Of } from '../../../util/decode.js';
 import type { Note } from '../site.js';
 import { all, locationOf, parseHtml } from './html.js';
+import { readPage } from './page-source.js';
 
 /** The match leaves out the options of `embed.html`, which can be long. */
 const OUR_LOCAL_FILE =
   /https?:\/\/(localhost|127\.0\.0\.1|\[::1\])(:\d+)?\/([^\s"'<>?#]*\/)?(embed\.html(?=[?#])|embed-resize\.js|raft-playground\.(js|css))/;
 
 export function localAddresses(page: Uint8Array): Note[] {
-  const text = new TextDecoder(utf16Of(page) ?? 'utf-8').decode(page);
+  const { text } = readPage(page);
   if (!OUR_LOCAL_FILE.test(text)) return [];
   return all(parseHtml(text), '[src],[href]').flatMap((tag) => {
     const found = OUR_LOCAL_FILE.exec(tag.attribs.src ?? tag.attribs.href ?? '');

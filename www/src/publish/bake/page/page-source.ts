@@ -1,10 +1,8 @@
 // The bytes of a page: they are decoded for the parser, and spliced without being encoded again.
 
 // Node's own decoder departs from the Encoding Standard, which browsers follow, in GBK, Big5, EUC-KR and others.
-import { TextDecoder } from '@exodus/bytes/encoding.js';
-import type { Document } from 'domhandler';
-import { decodeText, utf16Of } from '../../../util/decode.js';
-import { all, parseHtml } from './html.js';
+import { legacyHookDecode } from '@exodus/bytes/encoding.js';
+import sniffEncoding from 'html-encoding-sniffer';
 
 /** Replaces a range of the decoded text. Both ends are at the start of the text, before a `<` or after a `>`. */
 export interface Edit {
@@ -24,14 +22,10 @@ export interface PageSource {
 const UTF8_MARK = Buffer.from('\ufeff');
 const isBracket = (code: number | undefined): boolean => code === 0x3c || code === 0x3e;
 
-/** Decodes a page as a browser would: by its byte order mark, or else by its `meta`. Without either, the encoding is guessed. */
-export function readPage(bytes: Uint8Array): { source: PageSource; document: Document } {
-  const marked = utf16Of(bytes) ?? (UTF8_MARK.equals(bytes.subarray(0, 3)) ? 'utf-8' : undefined);
-  const guessed = marked ? decode(bytes, marked) : decodeText(bytes);
-  const document = parseHtml(guessed);
-  const encoding = marked ?? declaredEncoding(document);
-  const text = encoding ? decode(bytes, encoding) : guessed;
-  return { source: { bytes, text, encoding }, document: text === guessed ? document : parseHtml(text) };
+/** Decodes a page by its byte order mark or its `meta`, as a browser would, and otherwise as UTF-8. */
+export function readPage(bytes: Uint8Array): PageSource {
+  const encoding = sniffEncoding(bytes, { defaultEncoding: '' }).toLowerCase() || undefined;
+  return { bytes, text: legacyHookDecode(bytes, encoding), encoding };
 }
 
 /**
@@ -65,21 +59,6 @@ export function spliceText({ text }: PageSource, edits: readonly Edit[]): string
 
 const inOrder = (edits: readonly Edit[]): Edit[] => edits.toSorted((a, b) => a.start - b.start || a.end - b.end);
 
-const decode = (bytes: Uint8Array, encoding: string): string => new TextDecoder(encoding).decode(bytes);
-
-function declaredEncoding(document: Document): string | undefined {
-  for (const { attribs } of all(document, 'meta[charset],meta[http-equiv=content-type i]')) {
-    const label = attribs.charset ?? /charset\s*=\s*["']?([\w:.-]+)/i.exec(attribs.content ?? '')?.[1];
-    try {
-      // A page whose `meta` could be read is not in UTF-16.
-      return new TextDecoder(label ?? '').encoding.replace(/^utf-16.*/, 'utf-8');
-    } catch {
-      // Browsers ignore an unknown name too.
-    }
-  }
-  return undefined;
-}
-
 /** Character references are right in any encoding, also in one that only the server names. */
 function encode(html: string, encoding: string | undefined): Buffer {
   if (encoding === 'utf-8') return Buffer.from(html);
@@ -89,10 +68,8 @@ function encode(html: string, encoding: string | undefined): Buffer {
 }
 
 function byteOffsets({ bytes, text, encoding = '' }: PageSource): (offset: number) => number {
-  if (encoding.startsWith('utf-16')) {
-    const mark = (bytes[0] ?? 0) >= 0xfe ? 2 : 0;
-    return (offset) => mark + 2 * offset;
-  }
+  // The byte order mark is one code unit.
+  if (encoding.startsWith('utf-16')) return (offset) => 2 * (1 + offset);
   const inBytes = bracketsIn(bytes);
   const brackets = new Map(bracketsIn(codesOf(text)).map((offset, at) => [offset, inBytes[at] as number]));
   return (offset) => {

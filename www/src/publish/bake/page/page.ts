@@ -3,14 +3,14 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { type Document, type Element, isDirective, isTag } from 'domhandler';
-import { decodeText, utf16Of } from '../../../util/decode.js';
+import { decodeText } from '../../../engine/formats/decode.js';
 import type { Attributes } from '../../markdown/markup.js';
 import { figureWarnings } from '../../markdown/recorder.js';
 import { ADDED, type Content, contentOf } from '../content.js';
 import { bakeFigure, type Outcome } from '../figure.js';
 import { Addresses, type Note, type Part, type Site } from '../site.js';
 import { type Block, type Found, findFigures, TAG } from './find.js';
-import { all, first, lineage, locationOf, matches } from './html.js';
+import { all, first, lineage, locationOf, matches, parseHtml } from './html.js';
 import { refuseHugeBlocks } from './huge-blocks.js';
 import { lostBlocks, mayHaveLostBlock } from './lost-language.js';
 import { lostLinks } from './lost-links.js';
@@ -53,10 +53,10 @@ export interface PagePlan {
 
 /** Undefined: nothing in the page resembles a figure, or it is a figure downloaded from the Embed page. `path` is relative to the site's root. */
 export async function planPage(path: string, bytes: Uint8Array, site: Site): Promise<PagePlan | undefined> {
-  const roughly = new TextDecoder(utf16Of(bytes) ?? 'utf-8').decode(bytes);
-  if (!MARK.test(roughly) && !mayHaveLostBlock(roughly)) return undefined;
-  refuseHugeBlocks(roughly);
-  const { source, document } = readPage(bytes);
+  const source = readPage(bytes);
+  if (!MARK.test(source.text) && !mayHaveLostBlock(source.text)) return undefined;
+  refuseHugeBlocks(source.text);
+  const document = parseHtml(source.text);
   if (first(document, 'head>meta[name=raft-playground-file]')) return undefined;
   const addresses = new Addresses(site, path, first(document, 'base[href]')?.attribs.href);
   const figures = findFigures(document);
@@ -117,7 +117,9 @@ function check({ node, block, attributes, script }: Found, { encoding = 'UTF-8' 
     throw new Error(`this <${open.name}> is never closed${advice}`);
   }
   if ([script?.text, ...Object.values(attributes)].join().includes('\ufffd'))
-    throw new Error(`this figure has a character that is not valid ${encoding}; correct the page's charset`);
+    throw new Error(
+      `this figure has a character that is not valid ${encoding}; save the page as UTF-8, or correct its charset`,
+    );
 }
 
 async function warningsOf(found: Found, addresses: Addresses): Promise<Note[]> {
