@@ -134,6 +134,7 @@ test.for([
   [['record', 'fenced.md'], 1, 'fenced.md: this is Markdown'],
   [['compile', 'story.gz'], 1, 'story.gz: the file is not UTF-8 or UTF-16 text'],
   [['picture', 'story.gz'], 1, 'story.gz: the file is not UTF-8 or UTF-16 text'],
+  [['compile', 'huge.json'], 1, 'huge.json: the file has more than 16 MiB, the size limit'],
   [['compile', '-'], 1, 'stdin: there is no scenario in it'],
   [['record', 'write.raft', '--out', './write.raft'], 1, 'write.raft is the scenario'],
   [['record'], 2, 'record needs a file'],
@@ -142,6 +143,7 @@ test.for([
 ] as const)('raft-playground %j is refused', async ([args, code, message]) => {
   await writeFile(project.at('wrong.raft'), 'servers 3\nelcet S1');
   await writeFile(project.at('story.gz'), gzipSync(TEXT));
+  if (args[1] === 'huge.json') await writeFile(project.at('huge.json'), Buffer.alloc(17 * 2 ** 20, '['));
   await writeFile(project.at('fenced.md'), 'A post.\n\n```raft\nelect S1\n```');
   await expect(command(...args)).rejects.toThrow(new RegExp(`exit code ${code}\nraft-playground: ${message}`));
   await expect(readFile(project.at('write.raft'), 'utf8')).resolves.toBe(TEXT);

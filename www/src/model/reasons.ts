@@ -13,6 +13,8 @@ export const PAGE = {
   badRuleSwitch: ['invalidScenario', 'rule must be on or off, got "{got}"'],
   onlyComments: ['invalidScenario', 'there is no scenario, since every line is a comment'],
   textNotJson: ['invalidScenario', 'this is not JSON: {cause}'],
+  jsonTooLarge: ['tooLarge', 'this JSON has more than {max} MiB, the size limit'],
+  jsonTooDeep: ['invalidScenario', 'this JSON nests more than {max} levels, the nesting limit'],
   nothingToCompare: ['invalidScenario', 'compare needs a scenario that names a rule'],
   stepNeverReached: ['invalidScenario', 'step {step} of the lesson is never reached'],
   noSuchChallenge: ['unknownChallenge', 'there is no challenge "{name}"'],

@@ -8,3 +8,16 @@ export function parseJsonc(text: string): unknown {
     return JSON.parse(stripJsonComments(text, { trailingCommas: true }));
   }
 }
+
+/** A string, a comment or a bracket. A string or a comment that is never closed runs to the end. */
+const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"?|\/\/[^\n]*|\/\*.*?(?:\*\/|$)|[[\]{}]/gs;
+
+/** Whether JSON nests more than `max` arrays and objects. It builds none of them, and stops at the first that is too deep. */
+export function nestsDeeperThan(max: number, text: string): boolean {
+  let depth = 0;
+  for (const [token] of text.matchAll(TOKEN)) {
+    if (token === ']' || token === '}') depth--;
+    else if ((token === '[' || token === '{') && ++depth > max) return true;
+  }
+  return false;
+}

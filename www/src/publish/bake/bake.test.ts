@@ -444,6 +444,12 @@ describe('the files of a page', () => {
   );
 });
 
+test('a page may nest hundreds of elements, and is refused past the limit', async () => {
+  const nested = (depth: number) => `${HEAD}${'<div>'.repeat(depth)}${fence(TEXT)}`;
+  expect((await bake(nested(900))).plan.baked).toHaveLength(1);
+  await expect(bake(nested(10_000))).rejects.toThrow('more than 1000 elements, the nesting limit');
+});
+
 describe('encodings', () => {
   const latin1 = (text: string) => Buffer.from(text, 'latin1');
   const page = (head: string, word: string) => `${head}<p>${word}</p>${fence(`elect S1\n> ${word}`)}<p>${word}`;

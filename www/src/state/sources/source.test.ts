@@ -21,3 +21,20 @@ test('a compressed file in src is refused, with the remedy', async () => {
   expect(failure).toMatchObject({ code: 'invalidScenario', message: expect.stringContaining('decompress it') });
   expect(zh.error(failure)).toContain('请先解压');
 });
+
+test.each([
+  ['jsonTooDeep', '128 levels', `{"script": ${'['.repeat(1_000_000)}${']'.repeat(1_000_000)}}`],
+  ['jsonTooLarge', '16 MiB', `{"script": [${'{},'.repeat(6_000_000)}{}]}`],
+])('JSON past a limit is refused as %s, by the name of that limit', async (reason, limit, script) => {
+  const failure = await openSource({ script }).then(() => expect.unreachable(), failureOf);
+  expect(failure).toMatchObject({ reason, message: expect.stringContaining(limit) });
+});
+
+test('brackets in strings and comments do not count as nesting', async () => {
+  const brackets = '['.repeat(150);
+  const run = await openSource({
+    script: `{"title": "\\"${brackets}", /* ${brackets} */ "cluster": {"servers": 3} // ${brackets}\n}`,
+  });
+  onTestFinished(() => run.dispose());
+  expect(run.experiment.title).toEqual({ en: `"${brackets}` });
+});

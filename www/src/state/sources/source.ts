@@ -7,7 +7,7 @@ import { displayIn, withDisplay } from '../../model/figure/display.js';
 import { pageError } from '../../model/reasons.js';
 import { DEFAULT_JSON_VERSION } from '../../model/text-form/compiler/versions.js';
 import type { CompiledLine } from '../../model/text-form/script.js';
-import { parseJsonc } from '../../util/json.js';
+import { nestsDeeperThan, parseJsonc } from '../../util/json.js';
 import { loadModule } from '../failure.js';
 import { download } from './download.js';
 import { isRecordedRun } from './file-kind.js';
@@ -58,6 +58,9 @@ export interface Source {
 }
 
 const DEFAULT_SERVERS = 5;
+/** The engine's limits for a recording. They are checked here too, because parsing such JSON would exhaust the memory or the stack. */
+const MAX_JSON_MIB = 16;
+const MAX_JSON_DEPTH = 128;
 /** The start of a recording that the engine saved. It lets a long recording be recognized without parsing it. */
 const RECORDING_START = /^\s*\{\s*"version":\s*1,\s*"scenario":/;
 /** Matches a link. A text-form comment also starts with `#`, but has more lines after it. */
@@ -274,6 +277,8 @@ function parseRuleSwitch(rule: string | undefined): boolean | undefined {
 }
 
 function parseJson(json: string): unknown {
+  if (json.length > MAX_JSON_MIB * 2 ** 20) throw pageError('jsonTooLarge', { max: MAX_JSON_MIB });
+  if (nestsDeeperThan(MAX_JSON_DEPTH, json)) throw pageError('jsonTooDeep', { max: MAX_JSON_DEPTH });
   try {
     return parseJsonc(json);
   } catch (cause) {
