@@ -55,7 +55,7 @@ export async function reload(store: Store, change: (session: Session) => void = 
 
 /** Opens the run as its link does: the recording, and nothing beside it. */
 export async function followLink(store: Store, markup: Markup = NO_MARKUP): Promise<Store> {
-  const run = await Cluster.load(store.workbench.branches.save(runOf(store)));
+  const run = await Cluster.load(runOf(store).pack());
   store.dispose();
   return storeWith(run, markup);
 }

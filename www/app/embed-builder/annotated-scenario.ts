@@ -1,23 +1,28 @@
-// Turns a run, its title and its captions into a scenario that a figure can play.
+// Turns a run, its title and its captions into what a figure can play.
 
+import { encodeLink } from '../../src/engine/formats/link.js';
 import { can } from '../../src/engine/run.js';
-import type { Cluster, ScriptStep } from '../../src/engine.js';
+import type { Cluster, Scenario, ScriptStep } from '../../src/engine.js';
+import { type StepCaption, withCaptionsLink } from '../../src/model/figure/display.js';
 import type { Words } from '../../src/model/index.js';
 import { recordedError } from '../../src/model/recorded/reasons.js';
 import { titled } from '../../src/panels/lab/author/draft.js';
 import { linkTo } from '../../src/panels/lab/author/dry-run.js';
 import { write } from '../../src/panels/lab/author/script-writer.js';
-import type { Annotations, Caption } from '../../src/publish/captions/annotations.js';
+import { type Annotations, byPosition, type Caption } from '../../src/publish/captions/annotations.js';
 import { openSource, type Source } from '../../src/state/sources/source.js';
+import { captionMoments } from '../../src/state/story/story.js';
+import { shownRecording } from './run-link.js';
 
-/** A run as a scenario whose script repeats the user's actions, with the captions between them. */
+/**
+ * A run as a scenario whose script repeats the user's actions, with the captions between them. Where no script can repeat the run,
+ * it is the run's recording, with the captions at its steps.
+ */
 export interface AnnotatedScenario {
-  /** As JSON. */
-  script: string;
+  /** As JSON. A recording has none. */
+  script?: string;
   /** As `#v1:…`, which is shorter in an address. */
   link: string;
-  /** From this time on, its events differ from the run's. */
-  divergenceMs: number | null;
   /** The user's title. It may be empty. */
   title: string;
   /** The numbers of the captions that are new lines. Each takes a step that the run does not have. */
@@ -49,11 +54,11 @@ export async function withRun<T>(
   }
 }
 
-export async function annotatedScenario(
-  run: Cluster,
-  { title, captions, until, isComplete }: Annotations,
-): Promise<AnnotatedScenario> {
-  const { branch, headStep } = run.frame().header;
+export async function annotatedScenario(run: Cluster, annotations: Annotations): Promise<AnnotatedScenario> {
+  const { title, captions, until, isComplete } = annotations;
+  const { branch, step: shown, headStep, timeMs: shownMs, nextTimeMs } = run.frame().header;
+  // A script cannot end between two steps of the same time.
+  const endsWithinInstant = Boolean(until) && shown === headStep && nextTimeMs === shownMs;
   const marks = captions
     .filter(({ text, replaces }) => text.trim() !== '' && !(isComplete && replaces))
     .map(({ timeMs, step = run.stepAt(timeMs), text }) => ({
@@ -64,6 +69,7 @@ export async function annotatedScenario(
     }));
   // A scenario that has not begun is shown whole.
   const { scenario, endMs, divergenceMs } = await write({ saved: run.pack(), marks }, { cutsScript: Boolean(until) });
+  if (divergenceMs !== null || endsWithinInstant) return annotatedRecording(run, annotations);
   // A run without actions lasts as long as it did in the Sandbox.
   if (scenario.script.length === 0 && endMs > 0) scenario.script = [{ atMs: endMs }];
   const added = new Set<Words>(marks.map(({ caption }) => caption));
@@ -71,9 +77,34 @@ export async function annotatedScenario(
   const addedCaptions = scenario.script
     .flatMap(({ caption }) => caption ?? [])
     .flatMap((caption, at) => (added.has(caption) ? at + 1 : []));
-  const named = title.trim() === '' ? scenario : titled(scenario, edited(scenario.title, title));
-  return { script: JSON.stringify(named), link: await linkTo(named), divergenceMs, title: title.trim(), addedCaptions };
+  const named = withTitle(scenario, title);
+  return { script: JSON.stringify(named), link: await linkTo(named), title: title.trim(), addedCaptions };
 }
+
+/** The captions of the script move to their steps too. Moves the run. */
+async function annotatedRecording(
+  run: Cluster,
+  { title, captions, until, isComplete }: Annotations,
+): Promise<AnnotatedScenario> {
+  const { scenario, ...recording } = shownRecording(run, until);
+  const { headStep, endTimeMs } = run.frame().header;
+  const scripted = captionMoments(run).filter(({ step }) => step <= headStep);
+  const timeAt = (step: number): number => (step > headStep ? endTimeMs : run.at(step).frame().header.timeMs);
+  const typed = captions
+    .filter(({ text }) => text.trim() !== '')
+    .map(({ timeMs, step: named = run.stepAt(timeMs), text, replaces = 0 }): StepCaption => {
+      const step = Math.min(named, headStep);
+      const words = edited(scripted[replaces - 1]?.text ?? { en: '' }, text);
+      return { step, timeMs: Math.min(Math.max(timeMs, timeAt(step)), timeAt(step + 1)), text: words };
+    });
+  const own = isComplete ? [] : scripted.map(({ step, timeMs, text }) => ({ step, timeMs, text }));
+  const bare = withTitle({ ...scenario, script: withReplacedCaptions(scenario.script ?? [], [], new Set()) }, title);
+  const link = await encodeLink(JSON.stringify({ ...recording, scenario: bare, step: 0 }));
+  return { link: withCaptionsLink(link, [...own, ...typed].sort(byPosition)), title: title.trim(), addedCaptions: [] };
+}
+
+const withTitle = (scenario: Scenario, title: string): Scenario =>
+  title.trim() === '' ? scenario : titled(scenario, edited(scenario.title, title));
 
 /** Replaces or removes each caption that is not among `added`. Its line stays, because later lines count their delay from it. */
 function withReplacedCaptions(script: ScriptStep[], captions: Caption[], added: Set<Words>): ScriptStep[] {

@@ -13,6 +13,7 @@ import { type AnnotatedScenario, annotatedScenario, withRun } from './annotated-
 import { formatAnnotations, parseAnnotations } from './annotation-address.js';
 import { type Anchors, numbered, type Removal } from './caption-edits.js';
 import { type ClusterView, clusterViewOf, NO_REST, withClusterView } from './options.js';
+import { linkUntilNow } from './run-link.js';
 
 export type BuiltFigure = Figure & Partial<AnnotatedScenario>;
 
@@ -55,6 +56,8 @@ export function choicesFor(address: Pick<Location, 'search' | 'hash'>): Choices 
   const entries = Object.entries(attributes);
   const run = Object.fromEntries(entries.filter(([name]) => RUN_OPTIONS.includes(name)));
   const options = Object.fromEntries(entries.filter(([name]) => !RUN_OPTIONS.includes(name) && name !== 'recorded'));
+  // The figure of a post has no display data, so that is kept apart from its link.
+  if (run.src?.startsWith('#')) run.src = run.src.replace(/&display=[^&]*/g, '');
   const isRun = 'src' in run || 'servers' in run;
   const isText = script !== undefined || entries.length === 0;
   // An address may repeat an option line, which must not outlive that line. Its name stays, for the order of the attributes.
@@ -136,17 +139,19 @@ export async function figureOf(choices: Choices, example: string): Promise<Built
     until !== undefined && options.start === '1' && isBlank({ title: '', captions }) ? undefined : options.start;
   if (!isBlank(annotations) || annotations.isComplete) {
     const scenario = await withRun(sourceOf(run), until, (cluster) => annotatedScenario(cluster, annotations));
-    return { attributes: defined({ ...shown, start }), ...scenario };
+    const src = scenario.script === undefined ? scenario.link : undefined;
+    return { attributes: defined({ src, ...shown, start }), ...scenario };
   }
-  const recording = until === undefined ? run : await recordingUntil(run, until);
+  const recording = until === undefined && !run.src?.startsWith('#') ? run : await recordingUntil(run, until);
   // A link opens at the step at which it was shared, unless the figure names its start.
   return { attributes: { ...defined(recording), ...defined(shown), start: start ?? '0ms' } };
 }
 
-function recordingUntil(run: Attributes, until: number): Promise<Attributes> {
+function recordingUntil(run: Attributes, until: number | undefined): Promise<Attributes> {
   return withRun(sourceOf(run), until, async (cluster) => ({
-    src: await cluster.link(),
-    end: until > 0 ? `${cluster.frame().header.timeMs}ms` : undefined,
+    ...(until === undefined && run),
+    src: await linkUntilNow(cluster, until, until === undefined ? run.src : undefined),
+    end: until ? `${cluster.frame().header.timeMs}ms` : undefined,
   }));
 }
 
@@ -204,7 +209,7 @@ export async function withCaptions(choices: Choices, language: Language, earlier
   });
 }
 
-function sourceOf(run: Attributes): Source {
+export function sourceOf(run: Attributes): Source {
   const number = (text: string | undefined) => (text === undefined ? undefined : Number(text));
   return { ...run, servers: number(run.servers), spares: number(run.spares), seed: number(run.seed) };
 }

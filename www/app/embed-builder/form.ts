@@ -27,7 +27,6 @@ export interface FormContext {
   openExample(text: string): void;
   /** What the figure of a run lacks. */
   runWarnings: string[];
-  useExactRecording(): void;
   /** The link that opens the run in the Sandbox, and what must happen before it is followed. */
   editRun: { address: string | null; prepare(): void };
   textBox: HTMLElement;
@@ -124,16 +123,10 @@ function source(context: FormContext): TemplateResult {
 }
 
 function run(context: FormContext): TemplateResult {
-  const { t, choices, preview, runWarnings, useExactRecording } = context;
+  const { t, choices, runWarnings } = context;
   const warnings = [...runWarnings, ...(choices.annotations.unplaced?.length ? [t.aboutUnplaced] : [])];
-  const divergenceMs = preview.figure?.divergenceMs ?? null;
-  const divergence =
-    divergenceMs === null
-      ? nothing
-      : html`<p>${t.diverges(Math.round(divergenceMs))}</p>
-          <button type="button" @click=${useExactRecording}>${t.useExact}</button>`;
   return html`
-    <div class="problems run-problems" role="status">${warnings.map((text) => html`<p>${text}</p>`)}${divergence}</div>
+    <div class="problems run-problems" role="status">${warnings.map((text) => html`<p>${text}</p>`)}</div>
     ${editRunLink(context)}
     ${choices.run ? annotationFields(context) : html`<p class="quiet">${t.noRun}</p>`}`;
 }

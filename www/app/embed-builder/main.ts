@@ -13,7 +13,6 @@ import { listenForUndo } from './annotation-fields.js';
 import { onThemeChange } from './appearance.js';
 import {
   addressOf,
-  type BuiltFigure,
   type Choices,
   choicesFor,
   chooseClusterView,
@@ -26,10 +25,11 @@ import { segmented, TYPING_MS } from './fields.js';
 import { FilmSection } from './film/section.js';
 import { form } from './form.js';
 import { FileBar, openingButton } from './html-file/bar.js';
-import { type ClusterView, optionsForTitle, withView } from './options.js';
+import { type ClusterView, optionsForTitle } from './options.js';
 import { type Output, outputView } from './output.js';
 import { PictureSection } from './picture/section.js';
-import { Preview, type ShowOptions } from './preview.js';
+import { type Built, Preview, type ShowOptions } from './preview.js';
+import { publish } from './published.js';
 import { KeptWork } from './recent/kept-work.js';
 import { RecentList } from './recent/list.js';
 import { type Item, recentWork } from './recent/store.js';
@@ -49,8 +49,7 @@ const picture = new PictureSection(preview, draw);
 const film = new FilmSection();
 const fileBar = new FileBar({
   preview,
-  // The file is published, so it does not get the run's id.
-  address: () => addressOf({ ...choices, runId: undefined }, firstExample()),
+  address: () => addressOf(choices, firstExample()),
   open: (hash) => openInPlace(choicesFor({ search: '', hash })),
   onChange: draw,
 });
@@ -140,21 +139,8 @@ function prepareEditRun(): void {
   draw();
 }
 
-/** Back returns to the captions, which also stay in the list. */
-function useExactRecording(): void {
-  history.pushState(null, '');
-  omitted = [];
-  work.openPost(null);
-  change({
-    annotations: { ...choices.annotations, title: '', captions: [], isComplete: false },
-    options: { ...withView(choices.options, 'title', false), start: undefined, end: undefined, rest: undefined },
-    removals: [],
-    emptied: {},
-  });
-}
-
 /** Captions are written once, and then kept in the address. So a deleted one stays deleted. */
-async function buildFigure(): Promise<BuiltFigure | null> {
+async function buildFigure(): Promise<Built | null> {
   const asked = choices;
   const captioned =
     asked.run && asked.annotations.isPending && (await withCaptions(asked, language, work.earlierPost(asked.runId)));
@@ -163,7 +149,9 @@ async function buildFigure(): Promise<BuiltFigure | null> {
     work.keepPosted(captioned);
     writeAddress();
   }
-  return figureOf(choices, firstExample());
+  const [shown, example] = [choices, firstExample()];
+  const figure = await figureOf(shown, example);
+  return figure && { figure, publish: () => publish(shown, figure, example) };
 }
 
 function runWarnings(t: Strings): string[] {
@@ -232,7 +220,7 @@ function draw(): void {
   render(
     html`
       <section class="form" aria-labelledby="heading">
-        ${form({ t, language, titles, variants, choices, preview, change: edit, openExample, runWarnings: runWarnings(t), useExactRecording, editRun, textBox: box, recentNotes: recent.notes(language) })}
+        ${form({ t, language, titles, variants, choices, preview, change: edit, openExample, runWarnings: runWarnings(t), editRun, textBox: box, recentNotes: recent.notes(language) })}
         <div id="problems" class="problems" role="status">${preview.problems.map(({ severity, message }) => html`<p class=${severity}>${message}</p>`)}</div>
       </section>
       <section class="result" aria-label=${t.result} data-status=${preview.status}>
@@ -244,7 +232,7 @@ function draw(): void {
             language,
             linkText: STRINGS[figureLanguage].linkText,
             title: title?.[figureLanguage] ?? title?.en ?? '',
-            figure,
+            figure: preview.loaded?.published.figure ?? null,
             preview,
             output,
             change: changeOutput,

@@ -9,6 +9,7 @@ import { appearanceOf } from './appearance.js';
 import type { BuiltFigure } from './choices.js';
 import { checkbox, segmented, select } from './fields.js';
 import { nameOf } from './file-names.js';
+import { obstacleIn } from './html-file/format.js';
 import { STRINGS as PUBLISHING } from './html-file/strings.js';
 import type { Preview } from './preview.js';
 import { dataUrl, type Format, snippet } from './snippets.js';
@@ -84,11 +85,15 @@ export function outputView({
     change({ notice: isCopied ? 'copied' : 'notCopied' });
   }
   const savePoster = () => download(new Blob([loaded?.poster ?? ''], { type: 'image/svg+xml' }), posterName);
+  const localWarning =
+    figure && obstacleIn(figure.attributes)
+      ? html`<div class="code-warning" role="status"><p>${advice.localWithoutFile}</p></div>`
+      : warning(advice.local, advice.downloadInstead, downloadFile, !loaded);
 
   return html`
     ${segmented('format', t.code, t.formats, format, (format) => change({ format }))}
     <p class="quiet">${t.about[format]}</p>
-    ${LOCAL.test(site) ? warning(advice.local, advice.downloadInstead, downloadFile, !loaded) : nothing}
+    ${LOCAL.test(site) ? localWarning : nothing}
     <textarea id="code" readonly wrap=${posterKind === 'inline' ? 'off' : 'soft'} spellcheck="false" aria-label=${t.code} .value=${code}
       placeholder=${preview.status === 'failed' ? t.broken : ''}></textarea>
     <div class="actions">

@@ -15,10 +15,18 @@ import { stepInRun } from './annotated-scenario.js';
 import type { BuiltFigure } from './choices.js';
 import { fitAboveBar } from './fit-preview.js';
 import { fitRows, type RowsFit } from './fit-rows.js';
+import type { Published } from './published.js';
 import { recordingOf } from './recording.js';
 import { type Problem, problemsOf } from './text/problems.js';
 
+export interface Built {
+  figure: BuiltFigure;
+  /** The figure must have loaded, so that its options are known to be valid. */
+  publish(): Promise<Published>;
+}
+
 export interface Loaded {
+  published: Published;
   scenario: Scenario;
   moments: RaftPlayground['moments'];
   /** SVG of what the figure shows before Play. */
@@ -72,10 +80,7 @@ export class Preview {
   }
 
   /** Shows the figure that `make` resolves to. */
-  async show(
-    make: () => Promise<BuiltFigure | null>,
-    { language, delayMs = 0, keepsTime }: ShowOptions,
-  ): Promise<void> {
+  async show(make: () => Promise<Built | null>, { language, delayMs = 0, keepsTime }: ShowOptions): Promise<void> {
     const request = ++this.#request;
     const isWanted = () => request === this.#request;
     this.status = 'loading';
@@ -85,10 +90,11 @@ export class Preview {
     let figure: BuiltFigure | null = null;
     let error: unknown = null;
     try {
-      figure = isWanted() ? await make() : null;
+      const built = isWanted() ? await make() : null;
+      figure = built?.figure ?? null;
       if (!isWanted()) return;
       const element = figure && createFigure(withoutAutoplay(figure));
-      const loaded = figure && element && (await this.#load(element, figure));
+      const loaded = built && element && (await this.#load(element, built));
       if (!isWanted()) return;
       const moment = keepsTime && this.loaded ? this.#sameMomentIn(loaded) : loaded?.lineMoments[this.#line - 1];
       this.#caption = undefined;
@@ -175,7 +181,7 @@ export class Preview {
     this.#element?.pause();
     const cluster = this.#element?.cluster;
     // After a move in the preview, its steps are no longer those of the run.
-    if (this.figure?.link && cluster?.actions(cluster.frame().header.branch, 0, 1).length)
+    if (this.figure?.link && this.figure.script && cluster?.actions(cluster.frame().header.branch, 0, 1).length)
       return { timeMs: this.#timeMs() ?? 0 };
     const number = Number(this.now());
     const step = stepInRun(cluster?.frame().header.step ?? 0, this.loaded?.moments ?? [], this.figure?.addedCaptions);
@@ -219,12 +225,13 @@ export class Preview {
     }
   }
 
-  async #load(element: RaftPlayground, figure: Figure): Promise<Loaded | null> {
+  async #load(element: RaftPlayground, { figure, publish }: Built): Promise<Loaded | null> {
     await this.#open(element);
+    const published = await publish();
     const isFigure = figureOf(element) !== null;
     const rows = isFigure ? await fitRows(element) : null;
     const [poster, recorded] = isFigure
-      ? await Promise.all([element.poster(), recordingOf(figure)])
+      ? await Promise.all([element.poster(), recordingOf(published.figure)])
       : [await this.#sandboxPoster(figure), null];
     const height = Math.ceil(element.getBoundingClientRect().height);
     const { cluster, moments } = element;
@@ -235,6 +242,7 @@ export class Preview {
     const caption = moments.findLast((moment) => moment.step <= step)?.text;
     const opening = momentOf(moments, step, timeMs);
     return {
+      published,
       scenario,
       moments,
       poster,

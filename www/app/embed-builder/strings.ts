@@ -21,9 +21,6 @@ const en = {
   },
   tooLong:
     'This run is too long for an address. In the Sandbox, save its recording under Share. Put that file beside your post, and show it with <raft-playground src="FILE">.',
-  diverges: (ms: number): string =>
-    `From ${ms} ms on, this figure differs from your run: with a title or captions, it cannot keep the order of events that are microseconds apart.`,
-  useExact: 'Use the exact recording, without captions',
   title: 'Title of your run from the Sandbox',
   addCaption: 'Add a caption',
   addHint: 'Add a caption at the step that the preview shows',
@@ -149,8 +146,6 @@ const zh: Strings = {
   },
   tooLong:
     '这次运行太长，网址放不下。请在沙盒的“分享”中保存录制文件，与文章放在一起，再用 <raft-playground src="文件名"> 嵌入。',
-  diverges: (ms) => `从 ${ms} ms 起，交互图与原运行不一致：有些事件只相隔几微秒，加上标题或说明后无法保持它们的顺序。`,
-  useExact: '改用原始录制（不带说明）',
   title: '为沙盒中的这次运行起个标题',
   addCaption: '添加说明',
   addHint: '在预览所在的这一步添加说明',

@@ -22,7 +22,7 @@ const OPTIONS = [
   ...['controls', 'layout', 'tab', 'theme', 'lang', 'speed', 'height', 'allow', 'hide'],
 ];
 /** What a link carries after its recording. */
-const LINK_PARTS = ['words', 'select', 'modified-raft'];
+const LINK_PARTS = ['words', 'select', 'stepped', 'display', 'modified-raft'];
 /** The Sandbox's addresses may end in a layout, which means nothing to a figure. */
 const LAYOUT = /(^|&)(sandbox|lab)(\/\w+)?$/;
 

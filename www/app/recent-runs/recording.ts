@@ -4,21 +4,28 @@ import type { Packed, RecordedAction } from '../../src/engine/formats/transcript
 import type { Scenario } from '../../src/model/index.js';
 import type { Done } from '../../src/state/runs/undo-stack.js';
 import type { StoredRun } from '../../src/state/session/session.js';
+import { storedActions } from '../../src/state/session/stored-undo.js';
 
 interface Recording {
   scenario: Scenario;
-  branches: { actions: RecordedAction[] }[];
+  branches: { parent?: number; forkStep?: number; actions?: RecordedAction[] }[];
 }
 
 export async function readRecording(packed: Packed): Promise<Recording> {
   return JSON.parse(typeof packed === 'string' ? packed : await packed.text());
 }
 
-/** The entries of a stored run's undo stack whose actions are in `copy` too. The run may have gone on since it was copied. */
-export async function sharedUndo({ recording, trail }: StoredRun, copy: Packed): Promise<Done[]> {
-  const both = await Promise.all([recording ?? '', copy].map(readRecording));
-  return (trail?.done ?? []).filter(({ branch, before }) => {
-    const [own, copied] = both.map(({ branches }) => branches[branch]?.actions.find(({ step }) => step >= before.step));
-    return own !== undefined && JSON.stringify(own) === JSON.stringify(copied);
+/** The entries of a stored run's undo stack whose actions are in `copy` too, which may have fewer branches and steps. */
+export async function sharedUndo(stored: StoredRun, copy: Packed): Promise<Done[]> {
+  const [own, copied] = await Promise.all([readRecording(stored.recording ?? ''), readRecording(copy)]);
+  const branchOf = new Map(
+    copied.branches.flatMap(({ actions = [] }, branch) => actions.map((action) => [JSON.stringify(action), branch])),
+  );
+  const forks = own.branches.map(({ parent = null, forkStep = 0 }) => ({ parent, forkStep }));
+  const shared = storedActions(stored, forks).flatMap(({ copy: _, ...done }) => {
+    const action = own.branches[done.branch]?.actions?.find(({ step }) => step >= done.step);
+    const branch = branchOf.get(JSON.stringify(action));
+    return branch === undefined ? [] : { ...done, branch };
   });
+  return shared.sort((a, b) => a.step - b.step);
 }

@@ -32,9 +32,10 @@ export interface Summary extends RunFacts {
 
 export function factsOf(cluster: Cluster): Omit<RunFacts, 'hasDraft'> {
   const members = cluster.frame().servers.filter(({ member }) => member !== 0).length;
-  const counts = cluster
-    .branches()
-    .map(({ id, actions }) => countActions(cluster.actions(id, 0, MAX_READ)) + Math.max(0, actions - MAX_READ));
+  const counts = (cluster.transcript.chooseBranches?.() ?? cluster.branches()).map((branch) => {
+    const { actions, more } = cluster.transcript.readActions(branch, MAX_READ);
+    return countActions(actions) + more;
+  });
   return { ...titleAndSize(cluster.experiment, members), actions: counts.reduce((sum, count) => sum + count, 0) };
 }
 

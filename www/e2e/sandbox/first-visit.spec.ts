@@ -94,7 +94,7 @@ test("a server's first menu has both reads, and nothing that is disabled", async
   await expect.poll(() => element.getByRole('menuitem', { disabled: true }).count()).toBe(0);
 });
 
-test('Undo takes back an interrupted search on a new branch, and keeps the write', async () => {
+test('Undo takes back an interrupted search, and keeps the write', async () => {
   await open();
   await button('write').click();
   const { step } = await position(element);

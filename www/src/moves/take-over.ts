@@ -2,7 +2,7 @@
 
 import type { RecordedAction } from '../engine/formats/transcript.js';
 import { can, type Run } from '../engine/run.js';
-import { Cluster } from '../engine.js';
+import { Cluster, type Scenario } from '../engine.js';
 import { displayOf, withDisplay } from '../model/figure/display.js';
 import type { Position } from '../model/figure/story.js';
 import type { RecordedRun } from '../model/recorded/recorded-run.js';
@@ -19,23 +19,30 @@ interface SavedBranches {
 export async function takeOver(run: Run): Promise<Cluster> {
   const { step, timeMs } = run.frame().header;
   const saved: SavedBranches = JSON.parse(can(run, 'cluster') ? run.save() : ((run as RecordedRun).saved() ?? ''));
-  const { variants: _variants, breaks: _breaks, script = [], ...scenario } = run.experiment;
-  const lines = script
-    .slice(0, run.linesCarriedOut())
-    .map(({ caption: _caption, ...line }) => (Object.keys(line).length > 0 ? line : { afterMs: 0 }));
-  // If the next line waits for a time and then for a condition, it takes a step at that time. Keep that wait, or the
-  // numbers of later steps would shift.
-  const { when, atMs, afterMs } = script[lines.length] ?? {};
-  if (when && atMs !== undefined) lines.push({ atMs });
-  else if (when && afterMs !== undefined) lines.push({ afterMs });
+  const scenario = scenarioSoFar(run);
+  const lines = scenario.script.map(({ caption: _caption, ...line }) =>
+    Object.keys(line).length > 0 ? line : { afterMs: 0 },
+  );
   const cluster = await Cluster.fromScenario({ ...scenario, script: lines });
   for (const action of actionsBefore(saved, saved.current, step)) {
     advance(cluster, action);
     cluster.act(action.do);
   }
   advance(cluster, { step, timeMs });
-  const { highlights: _highlights, sequenceMessages: _messages, ...display } = displayOf(run);
+  const { highlights: _highlights, sequenceMessages: _messages, captions: _captions, ...display } = displayOf(run);
   return withDisplay(cluster, display);
+}
+
+/** The run's scenario with only the lines that it has carried out. It takes the same steps up to the current one. */
+export function scenarioSoFar(run: Run): Scenario {
+  const { variants: _variants, breaks: _breaks, script = [], ...scenario } = run.experiment;
+  const lines = script.slice(0, run.linesCarriedOut());
+  // If the next line waits for a time and then for a condition, it takes a step at that time. Keep that wait, or the
+  // numbers of later steps would shift.
+  const { when, atMs, afterMs } = script[lines.length] ?? {};
+  if (when && atMs !== undefined) lines.push({ atMs });
+  else if (when && afterMs !== undefined) lines.push({ afterMs });
+  return { ...scenario, script: lines };
 }
 
 /** The actions that lead to a step of a branch, with those of its ancestors. */

@@ -9,7 +9,7 @@ import { appearanceOf } from '../appearance.js';
 import { nameOf } from '../file-names.js';
 import type { Preview } from '../preview.js';
 import { dataUrl } from '../snippets.js';
-import { addressIn, FigureFileError } from './format.js';
+import { addressIn, FigureFileError, obstacleIn } from './format.js';
 import { NextSteps } from './next-steps.js';
 import { STRINGS, type Strings } from './strings.js';
 
@@ -74,9 +74,9 @@ export class FileBar {
   }
 
   async download(language: Language): Promise<void> {
-    const { figure, loaded } = this.#host.preview;
-    const address = this.#host.address();
-    if (this.#isPacking || !figure || !loaded || address === null) return;
+    const { loaded } = this.#host.preview;
+    if (this.#isPacking || !loaded) return;
+    const { figure, address } = loaded.published;
     const appearance = appearanceOf(figure, language);
     const title = loaded.scenario.title[languageIn(appearance.lang)] ?? loaded.scenario.title.en;
     const name = fileName(nameOf(figure, loaded.scenario), false, 'html');
@@ -129,7 +129,9 @@ export function openingButton(preview: Preview, language: Language): TemplateRes
 function obstacleOf({ status, loaded, problems }: Preview, t: Strings): string | null {
   if (status === 'loading') return t.waiting;
   if (status === 'failed') return t.hasError(problems[0]?.message ?? '');
-  return loaded ? null : t.noFigure;
+  if (!loaded) return t.noFigure;
+  const problem = obstacleIn(loaded.published.figure.attributes);
+  return problem ? t.problems[problem] : null;
 }
 
 const reasonOf = (error: unknown, t: Strings): string =>

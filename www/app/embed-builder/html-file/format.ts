@@ -18,6 +18,12 @@ export type FileProblem =
   | 'otherFile'
   | 'notFigure';
 
+/** Why one file cannot hold a figure with these attributes, if it cannot. */
+export function obstacleIn({ src, controls = 'none', layout }: Record<string, string>): FileProblem | undefined {
+  if (src?.startsWith('#') === false) return 'otherFile';
+  return /^(none|mini)$/.test(controls) && layout !== 'lesson' ? undefined : 'notFigure';
+}
+
 export class FigureFileError extends Error {
   readonly problem: FileProblem;
 

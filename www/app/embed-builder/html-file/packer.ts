@@ -39,12 +39,13 @@ export interface FileContent {
   image: Record<'src' | 'alt', string>;
 }
 
-/** @throws {FigureFileError} */
+/**
+ * `obstacleIn` must find nothing in the figure.
+ *
+ * @throws {FigureFileError}
+ */
 export async function packFigure(content: FileContent): Promise<Blob> {
   const { attributes, script } = content.figure;
-  if (attributes.src?.startsWith('#') === false) throw new FigureFileError('otherFile');
-  if (!/^(none|mini)$/.test(attributes.controls ?? 'none') || attributes.layout === 'lesson')
-    throw new FigureFileError('notFigure');
   const [{ bakeStandalone, chooseFiles }, light, whole] = await Promise.all([
     import('../../../src/publish/picture/picture-renderer.js'),
     partsIn('light/'),

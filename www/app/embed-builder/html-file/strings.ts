@@ -30,7 +30,7 @@ const en = {
     otherFile:
       'This figure loads its run from another file. Open that file in the Sandbox, then choose Share and “Put this run in a post”.',
     notFigure:
-      'It cannot hold the Sandbox or a lesson. Copy its code from the tab “Code”, or remove the option “controls” or “layout”.',
+      'One HTML file cannot hold a live cluster or a lesson. Put the block in your post, and run “npx raft-playground bake” on the built site.',
   } satisfies Record<FileProblem, string>,
   saved: (name: string, size: string): string => `Downloaded ${name} (${size})`,
   aboutFile: 'The file holds the whole figure, and plays after a double click. To edit it later, drop it on this page.',
@@ -56,6 +56,8 @@ const en = {
   hugoDropsHtml: 'Hugo drops HTML from a post unless hugo.toml has “unsafe = true” under [markup.goldmark.renderer].',
   local:
     'This code points at your computer, so it will not work for readers. Publish one HTML file, or enter your host’s address in the options below.',
+  localWithoutFile:
+    'This code points at your computer, so it will not work for readers. Run “npx raft-playground bake” on your built site, or enter your host’s address in the options below.',
   downloadInstead: 'Download the file',
   bareHost: (url: string): string =>
     `Did you mean ${url}? Without https://, the address is a path relative to your post.`,
@@ -88,7 +90,8 @@ const zh: Strings = {
       '缺少所需的脚本。如果处于离线状态，请联网后刷新；如果刚运行 npm start，请等它输出 package 一行；npm run dev 不会构建这些脚本。',
     outdatedParts: '网站已更新，请刷新页面后重试。',
     otherFile: '这张交互图的运行来自另一个文件。请先在沙盒中打开该文件，再点“分享”里的“把这次运行放进文章”。',
-    notFigure: '不支持打包整个沙盒或课程。请改从“嵌入代码”标签页复制代码，或去掉 controls 或 layout 选项。',
+    notFigure:
+      '实时集群和课程无法打包为单个 HTML 文件。请把代码块放进文章，再对构建好的网站运行 npx raft-playground bake。',
   },
   saved: (name, size) => `已下载 ${name}（${size}）`,
   aboutFile: '整张交互图都在这个文件里，双击即可播放。以后想修改，把它拖回本页即可。',
@@ -112,6 +115,8 @@ const zh: Strings = {
   onlyPictures: 'GitHub、dev.to 和 Medium 只能放图片，请导出 PNG 或 GIF。',
   hugoDropsHtml: 'Hugo 默认会丢弃文章中的 HTML，需要在 hugo.toml 的 [markup.goldmark.renderer] 下设置 unsafe = true。',
   local: '这段代码指向本机地址，读者无法访问。请改为发布单个 HTML 文件，或在下方选项中填写部署后的地址。',
+  localWithoutFile:
+    '这段代码指向本机地址，读者无法访问。请对构建好的网站运行 npx raft-playground bake，或在下方选项中填写部署后的地址。',
   downloadInstead: '下载文件',
   bareHost: (url) => `是否想输入 ${url}？不带 https:// 的地址会被当作相对于文章的路径。`,
   addHttps: '补上 https://',

@@ -41,7 +41,7 @@ test('branches that are renamed or follow a deleted one keep their own actions',
   const name = ',"actions":[0],"scenario":null';
   book.rename(cluster, 2, name);
   book.remove(cluster, 1);
-  expect((await Cluster.load(book.save(cluster))).branches()).toMatchObject([{ actions: PIECE }, { name, actions: 3 }]);
+  expect((await Cluster.load(cluster.pack())).branches()).toMatchObject([{ actions: PIECE }, { name, actions: 3 }]);
 });
 
 test('the workshop accepts a recording as a file or as text', async () => {

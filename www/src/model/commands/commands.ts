@@ -26,6 +26,7 @@ export interface Commands {
   seekStep: number;
   /** Goes to the step just before a move. */
   rewind: number;
+  playFromStart: undefined;
   seekTime: number;
   /** A place on the axis of the run's story. */
   seekStory: number;

@@ -1,5 +1,14 @@
 // What an author wants a run to look like. It travels beside the scenario and never changes the run.
 
+import type { Words } from '../index.js';
+
+/** A caption at a step of a recording. Unlike a line of a script, it can stand between two steps of the same time. */
+export interface StepCaption {
+  step: number;
+  timeMs: number;
+  text: Words;
+}
+
 /** Plain JSON. */
 export interface Display {
   /** `names[0]` is the name of server 1. A server without one keeps `S` and its id. */
@@ -12,6 +21,8 @@ export interface Display {
   historyLines?: number;
   /** The ids of the messages that the view `sequence` shows, in place of its own choice. */
   sequenceMessages?: readonly number[];
+  /** In order. They take the place of the script's captions. */
+  captions?: readonly StepCaption[];
 }
 
 export const MAX_NAME_LENGTH = 24;
@@ -40,7 +51,7 @@ export function readDisplay(json: unknown): Display {
   const names = texts('names');
   const labels = texts('labels');
   const highlights = texts('highlights');
-  const { historyLines, sequenceMessages } = Object(json);
+  const { historyLines, sequenceMessages, captions } = Object(json);
   const given = names.filter(Boolean);
   const hasNames = given.length > 0 && given.every(isServerName) && new Set(given).size === given.length;
   return {
@@ -49,12 +60,36 @@ export function readDisplay(json: unknown): Display {
     ...(highlights.some(Boolean) && { highlights }),
     ...(Number.isInteger(historyLines) && historyLines > 0 && { historyLines }),
     ...(Array.isArray(sequenceMessages) && sequenceMessages.every(Number.isInteger) && { sequenceMessages }),
+    ...(Array.isArray(captions) && captions.length > 0 && captions.every(isCaptionInOrder) && { captions }),
   };
 }
 
-/** A link's hash with the display data after an `&`, where pages that do not know it ignore it. */
-export function withDisplayLink(hash: string, display: Display): string {
-  const json = JSON.stringify(readDisplay(display));
+function isCaptionInOrder(caption: StepCaption | null, at: number, all: readonly StepCaption[]): boolean {
+  const before = all[at - 1] ?? { step: 0, timeMs: 0 };
+  return (
+    typeof caption?.text?.en === 'string' &&
+    typeof (caption.text.zh ?? '') === 'string' &&
+    Number.isInteger(caption.step) &&
+    Number.isFinite(caption.timeMs) &&
+    caption.step >= before.step &&
+    caption.timeMs >= before.timeMs
+  );
+}
+
+/**
+ * A link's hash with the display data after an `&`, where pages that do not know it ignore it. The link is for a run that its user
+ * may change, so it gets no captions at steps.
+ */
+export function withDisplayLink(hash: string, { captions: _, ...display }: Display): string {
+  return withParameter(hash, readDisplay(display));
+}
+
+/** The link of a figure whose recording has these captions. */
+export const withCaptionsLink = (hash: string, captions: readonly StepCaption[]): string =>
+  withParameter(hash, readDisplay({ captions }));
+
+function withParameter(hash: string, display: Display): string {
+  const json = JSON.stringify(display);
   return json === '{}' ? hash : `${hash}&${new URLSearchParams({ display: json })}`;
 }
 

@@ -37,6 +37,8 @@ export interface Story {
   headStep: number;
   /** How many actions of the user on `branch` belong to the story. Default: none. */
   actions?: number;
+  /** The step at which the user left the story, if `branch` has inherited that action. */
+  leftAt?: number | undefined;
   /** All captions of the run, also those outside `knots`. */
   moments: readonly Moment[];
   /** From the story's start to its end. Positions between two knots are interpolated. */

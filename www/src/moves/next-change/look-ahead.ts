@@ -62,10 +62,9 @@ export interface QuietPeriod {
 
 /** Runs a copy ahead. Returns `null` if a change is due. */
 export async function findQuietPeriod(run: Cluster): Promise<QuietPeriod | null> {
-  const { branch, step, timeMs, events: since } = run.frame().header;
+  const { timeMs, events: since } = run.frame().header;
   const copy = await Cluster.load(run.pack());
   try {
-    copy.switchBranch(branch, step);
     copy.advanceTo(timeMs + lookAheadMs(copy), { maxSteps: MAX_STEPS });
     const { header } = copy.frame();
     if (lastChange(copy, since, header.events)) return null;

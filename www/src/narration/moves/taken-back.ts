@@ -1,6 +1,6 @@
 // Names a move that Undo or Rewind has taken back. The run stands just before it, so nothing is said of its result.
 
-import type { Run } from '../../engine/run.js';
+import type { Cluster } from '../../engine.js';
 import type { Strings } from '../../i18n/index.js';
 import { namesIn } from '../../i18n/named.js';
 import { stagingLabels } from '../../i18n/staging.js';
@@ -28,10 +28,17 @@ const zh: typeof en = {
   other: (action) => `已回到这一操作之前：${action}。`,
 };
 
-/** `action` is the first of the move. The other sentences describe the cluster as it is now. */
-export function narrateTakenBack(run: Run, action: Action, t: Strings): Narration {
-  const now = new Situation(run, { step: run.frame().header.step, actions: [] }, t);
-  return { ...describeCluster(run, t), move: nameMove(now, action, t) };
+/**
+ * Names the move with which `branch` goes on from the current step. The other sentences describe the cluster as it is now.
+ * `null` if there is no such move, as after an interrupted search.
+ */
+export function narrateTakenBack(run: Cluster, branch: number | undefined, t: Strings): Narration | null {
+  const { step, events } = run.frame().header;
+  if (branch === undefined || !run.branches().some(({ id, headStep }) => id === branch && headStep > step)) return null;
+  const [first] = run.at(step + 1, branch).events({ since: events, limit: 1 });
+  if (first?.kind !== 'acted') return null;
+  const now = new Situation(run, { step, actions: [] }, t);
+  return { ...describeCluster(run, t), move: nameMove(now, first.data, t) };
 }
 
 function nameMove(now: Situation, action: Action, t: Strings): string {

@@ -12,10 +12,8 @@ const BATCH = 250;
  * It searches a copy, so that a search without a result adds no steps to the run.
  */
 export async function stepsUntil(cluster: Cluster, rule: RuleId, maxSteps: number): Promise<number | null> {
-  const { branch, step } = cluster.frame().header;
   const copy = await Cluster.load(cluster.pack());
   try {
-    copy.switchBranch(branch, step);
     for (let steps = 1; steps <= maxSteps && copy.step(); steps++) {
       if (ruleDecides(copy, rule)) return steps;
       if (steps % BATCH === 0) await pause();

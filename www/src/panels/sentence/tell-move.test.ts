@@ -13,10 +13,10 @@ import { COMMANDS } from '../../state/commands.js';
 import { movesUntil, moveToNarrate } from '../../state/moves/move-list.js';
 import { makeMove } from '../../state/moves/staging.js';
 import type { Store } from '../../state/store.js';
-import { tellMove, tellTakenBack } from './tell-move.js';
+import { narrateTakenBack, tellMove } from './tell-move.js';
 
 function sentenceOf(store: Store, t: Strings = en): string {
-  const said = tellTakenBack(runOf(store), t) ?? tellMove(runOf(store), t);
+  const said = narrateTakenBack(runOf(store), store.state.undo.takenBack, t) ?? tellMove(runOf(store), t);
   return said ? `${said.move} ${said.result}`.trim() : '';
 }
 
@@ -220,7 +220,7 @@ test.for(SEEDS)('seed %i: a link has the sentences that its author saw', { tags:
   const look = (): void => {
     // What the author saw beyond this step may be on another branch.
     forgetFrom(stepOf(author));
-    if (!tellTakenBack(runOf(author), en)) seen.set(stepOf(author), sentenceOf(author));
+    if (!narrateTakenBack(runOf(author), author.state.undo.takenBack, en)) seen.set(stepOf(author), sentenceOf(author));
   };
   for (let moves = 0; moves < 15; moves++) {
     const [staging, branch] = [moveToNarrate(runOf(author))?.staging, runOf(author).frame().header.branch];

@@ -8,11 +8,11 @@ import { milestonesAround } from '../../model/milestones/index.js';
 import type { RecordedMove } from '../../model/staging-move.js';
 import { livePlay } from '../../narration/moves/free-play.js';
 import { type Narration, narrate, narrateCluster, type UserMove } from '../../narration/moves/narrate.js';
-import { narrateTakenBack } from '../../narration/moves/taken-back.js';
 import { describeStaging } from '../../narration/staging/describe.js';
 import { moveToNarrate } from '../../state/moves/move-list.js';
-import { takenBackBranch } from '../../state/moves/taken-back.js';
 import { languageIn } from '../../util/language.js';
+
+export { narrateTakenBack } from '../../narration/moves/taken-back.js';
 
 type Narrator = (t: Strings) => Narration;
 
@@ -27,15 +27,6 @@ export function tellMove(run: Cluster, strings: Strings): Narration | null {
   const narrator = narrators.get(move.staging) ?? narratorOf(run, move.staging);
   narrators.set(move.staging, narrator);
   return narrator(t);
-}
-
-/** Names the move that Undo or Rewind has just taken back. `null` if there is none, as after an interrupted search. */
-export function tellTakenBack(run: Cluster, t: Strings): Narration | null {
-  const { step, events } = run.frame().header;
-  const branch = takenBackBranch(run);
-  if (branch === undefined || !run.branches().some(({ id, headStep }) => id === branch && headStep > step)) return null;
-  const [first] = run.at(step + 1, branch).events({ since: events, limit: 1 });
-  return first?.kind === 'acted' ? narrateTakenBack(run, first.data, t) : null;
 }
 
 /** Names a staging move while it is replayed, and then tells its result. Once the run goes on, news replaces the details. */

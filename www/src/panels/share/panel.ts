@@ -3,7 +3,7 @@ import type { ShareCommand } from '../../model/commands/share-command.js';
 import { errorText, loadModule } from '../../state/failure.js';
 import { rulesEverOffOnBranch } from '../../state/queries/modified.js';
 import { addressOf, copy, copyAddress, isThisPage, LONG_LINK, MAX_LINK } from '../../state/sharing/addresses.js';
-import { embedHtml, embedPageUrl, suitsRows } from '../../state/sharing/embedding.js';
+import { embeddedLink, embedHtml, postUrl } from '../../state/sharing/embedding.js';
 import type { Mount } from '../../ui/panel.js';
 import { download, dragOut } from '../../util/download.js';
 import { fileName } from '../../util/file-name.js';
@@ -20,18 +20,33 @@ const ENDINGS: Record<ExportFormat, string> = {
   edn: 'history.edn',
 };
 
+/** What the dialog offers for a run. Without a home, there is no link and no Embed page. */
+interface Links {
+  link: string | null;
+  builder: string | null;
+  embed: string;
+}
+
 export const mount: Mount = (context) => {
   const { store, t, invalidate } = context;
   const view = new ShareView(context);
-  /** The latest link, and the state of the run that it was made for. */
-  let made: { cluster: Cluster; key: string; link: string | null; asRows: boolean } | null = null;
+  /** The latest links, and the state of the run that they were made for. */
+  let made: { cluster: Cluster; key: string; links: Links | null } | null = null;
   let isMakingLink = false;
   let exporting: ExportFormat | null = null;
 
-  const address = (cluster: Cluster) => addressOf(cluster, store);
-  const embedOf = (link: string) => embedHtml(hashOf(link), 'full', store.state.home);
-  const recording = (cluster: Cluster) =>
-    new Blob([store.workbench.branches.save(cluster)], { type: 'application/json' });
+  const embedOf = async (cluster: Cluster) => embedHtml(await embeddedLink(cluster), 'full', store.state.home);
+  const recording = (cluster: Cluster) => new Blob([cluster.pack()], { type: 'application/json' });
+
+  async function linksOf(cluster: Cluster): Promise<Links> {
+    const { home } = store.state;
+    const [link, builder, embed] = await Promise.all([
+      home && addressOf(cluster, store, home),
+      home && postUrl(cluster, home, store.workbench.stack.recent?.idOf(cluster)),
+      embedOf(cluster),
+    ]);
+    return { link, builder, embed };
+  }
 
   /** Compression is asynchronous. One link is made at a time, and the next update starts another if the run has moved on. */
   async function refreshLink(cluster: Cluster): Promise<void> {
@@ -42,17 +57,18 @@ export const mount: Mount = (context) => {
       headStep,
       timeMs,
       store.state.selection,
+      store.state.home,
+      store.state.arrival.isStepped,
       store.workbench.branches.list(cluster),
     ]);
     if (isMakingLink || (made?.cluster === cluster && made.key === key)) return;
-    const asRows = suitsRows(cluster);
     isMakingLink = true;
-    const link = await address(cluster).catch((error: unknown) => {
+    const links = await linksOf(cluster).catch((error: unknown) => {
       // A run that was replaced meanwhile needs no link.
       if (cluster === store.cluster) store.say(errorText(error, t), true);
       return null;
     });
-    made = { cluster, key, link, asRows };
+    made = { cluster, key, links };
     isMakingLink = false;
     invalidate();
   }
@@ -82,9 +98,9 @@ export const mount: Mount = (context) => {
   async function handle(command: ShareCommand, cluster: Cluster): Promise<string> {
     switch (command.do) {
       case 'link':
-        return copyAddress(address(cluster), t, store);
+        return store.state.home ? copyAddress(addressOf(cluster, store, store.state.home), t, store) : '';
       case 'embed':
-        await copy(address(cluster).then(embedOf), t, store);
+        await copy(embedOf(cluster), t, store);
         return t.share.embedCopied;
       case 'recording':
         return save(recording(cluster), recordingName(cluster));
@@ -99,16 +115,15 @@ export const mount: Mount = (context) => {
   return {
     update(cluster) {
       void refreshLink(cluster);
-      const link = made?.cluster === cluster ? made.link : null;
+      const { link = null, builder = null, embed = null } = (made?.cluster === cluster && made.links) || {};
       const { rulesOff } = store.summary;
-      const runId = store.workbench.stack.recent?.idOf(cluster);
       view.update({
+        hasLink: store.state.home !== null,
         link,
         longLink: LONG_LINK,
         maxLink: MAX_LINK,
-        embed: link === null ? null : embedOf(link),
-        builder:
-          link !== null && store.state.home ? embedPageUrl(hashOf(link), store.state.home, runId, made?.asRows) : null,
+        embed,
+        builder,
         isOnSite: link !== null && isThisPage(link),
         formats: EXPORT_FORMATS,
         making: exporting,
@@ -122,8 +137,4 @@ export const mount: Mount = (context) => {
 /** A recording includes the steps after the current one, so a rule that is switched off later also marks it. */
 function recordingName(cluster: Cluster): string {
   return fileName(cluster.experiment.id, rulesEverOffOnBranch(cluster).length > 0, 'recording.json');
-}
-
-function hashOf(address: string): string {
-  return address.slice(address.indexOf('#'));
 }

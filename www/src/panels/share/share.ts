@@ -9,6 +9,8 @@ import { type PanelHost, PanelView } from '../../ui/view.js';
 import css from './share.css?inline';
 
 export interface ShareState {
+  /** There is a page that can open a link. */
+  hasLink: boolean;
   /** The link, once it is known. */
   link: string | null;
   /** Some apps truncate longer links. */
@@ -40,7 +42,7 @@ export class ShareView extends PanelView {
     render(
       html`
         ${state.modified === '' ? nothing : html`<p class="modified-mark">${words.modified(state.modified)}</p>`}
-        ${this.#link(state)}
+        ${state.hasLink ? this.#link(state) : nothing}
         ${this.#post(state)}
         <section>
           <div class="share-row">
@@ -115,8 +117,8 @@ export class ShareView extends PanelView {
       </li>`;
   }
 
-  #embed({ embed, link, maxLink }: ShareState): TemplateResult | typeof nothing {
-    if (link !== null && link.length > maxLink) return nothing;
+  #embed({ embed, maxLink }: ShareState): TemplateResult | typeof nothing {
+    if (embed !== null && embed.length > maxLink) return nothing;
     const field = fieldFor(embed);
     const words = this.t.share;
     return html`

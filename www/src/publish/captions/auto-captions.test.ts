@@ -9,6 +9,7 @@ import { type Action, type Cluster, STATUS } from '../../engine.js';
 import type { Language } from '../../i18n/index.js';
 import { leaderOf } from '../../model/index.js';
 import { Operator } from '../../state/moves/operator.js';
+import { BranchBook } from '../../state/runs/branches.js';
 import { UndoStack } from '../../state/runs/undo-stack.js';
 import { embedPageUrl } from '../../state/sharing/embedding.js';
 import { scenarioNames } from '../../state/sources/scenarios.js';
@@ -59,6 +60,7 @@ function randomAction(run: Cluster, random: Random): Action {
 /** An even seed acts while stepping, and an odd one while playing. */
 async function randomRun(seed: number): Promise<Cluster> {
   const [run, random, undo] = [await sandbox(seed), new Random(seed), new UndoStack()];
+  const book = new BranchBook();
   const proceed = () => {
     if (seed % 2 === 1) run.advance(random.between(1, 300_000) / 1_000);
     else for (let steps = random.between(0, 30); steps > 0; steps--) run.step();
@@ -68,7 +70,7 @@ async function randomRun(seed: number): Promise<Cluster> {
     undo.act(run, () => run.act(randomAction(run, random)));
     proceed();
     const isUndone = random.chance(0.15);
-    if (isUndone) undo.undo(run);
+    if (isUndone) undo.undo(run, book);
     else if (random.chance(0.15)) run.seek(Math.max(1, run.frame().header.step - random.between(1, 20)));
   }
   return run;
@@ -78,17 +80,16 @@ async function randomRun(seed: number): Promise<Cluster> {
 const DIVERGING_SEEDS = [160];
 
 testSample(sized({ ci: [...seedsUpTo(10), ...DIVERGING_SEEDS], full: seedsUpTo(200) }))(
-  'the figure of random run %i has its events, or a warning',
+  'the figure of random run %i has its events and its captions',
   async (seed) => {
     const run = await randomRun(seed);
     const { figure, captions } = await post(run);
     const replay = await open({ src: figure?.link });
     const moments = captionMoments(replay);
     const events = eventsOf(run);
-    const isSame = eventsOf(replay).slice(0, events.length).join() === events.join();
-    expect(figure?.divergenceMs === null).toBe(isSame);
-    expect(isSame).toBe(!DIVERGING_SEEDS.includes(seed));
-    if (!isSame) return;
+    replay.seek(replay.frame().header.headStep);
+    expect(eventsOf(replay).slice(0, events.length)).toEqual(events);
+    if (DIVERGING_SEEDS.includes(seed)) expect(figure?.script).toBeUndefined();
     expect(countActions(replay)).toBe(countActions(run));
     expect(moments.map(({ text }) => text.en)).toEqual(captions.map(({ text }) => text));
     for (const [i, { step = 0, text }] of captions.entries()) {
@@ -113,25 +114,28 @@ test('a crash at the step that confirms a write does not overtake it', async () 
   while (run.history()[0]?.outcome === null) run.step();
   run.crash(leaderOf(run.frame())?.id ?? 0);
   const { figure, texts } = await post(run);
-  expect(figure?.divergenceMs).toBeNull();
+  expect(figure?.script).toBeDefined();
   expect(texts.join('|')).toMatch(
     /^S2 leads.*\|A client writes x = 1\.\|S2 replicates and confirms the write x = 1.*\|S2 crashes\./,
   );
   expect((await post(run, 'zh')).texts.at(-1)).toContain('S2 宕机。');
 });
 
-test('an action between simultaneous events gives a warning, and the figure without captions is exact', async () => {
+test('an action between simultaneous events gives the exact recording, with or without captions', async () => {
   const run = await open({ text: 'servers 5\nelect S1' });
   run.runScript();
   run.client('A').put('x', '1');
   while (run.frame().servers.filter(({ lastIndex }) => lastIndex === 2).length < 3) run.step();
-  const { timeMs } = run.frame().header;
   run.crash(1);
   run.advance(100);
   run.crash(2);
   run.stepBack();
-  const { figure, choices } = await post(run);
-  expect(figure?.divergenceMs).toBe(timeMs);
+  const { figure, choices, texts } = await post(run);
+  const captioned = await open({ src: figure?.attributes.src });
+  expect(captionMoments(captioned).map(({ text }) => text.en)).toEqual(texts);
+  expect(texts.join()).toContain('S1 crashes');
+  captioned.seek(captioned.frame().header.headStep);
+  expect(captioned.traceHash()).toBe(run.traceHash());
   const exact = await figureOf({ ...choices, annotations: { ...choices.annotations, captions: [] } }, '');
   expect(exact?.attributes.start).toBe('0ms');
   const replay = await open({ src: exact?.attributes.src });
@@ -174,7 +178,7 @@ test('a hundred actions and Auto traffic are all played, and the writes share a 
   expect(omitted).toEqual(['traffic']);
   expect(texts[1]).toMatch(/^S2 replicates and confirms 100 writes, from y = 0 to y = 99\./);
   expect(texts.join()).not.toContain('x =');
-  expect(figure?.divergenceMs).toBeNull();
+  expect(figure?.script).toBeDefined();
 });
 
 test('reads of two keys are two moves', async () => {
@@ -261,7 +265,7 @@ test.each(['on', 'off'])(
     const run = await open({ scenario: 'figure-8', rule });
     run.runScript();
     const whole = await post(run);
-    expect(whole.figure?.divergenceMs).toBeNull();
+    expect(whole.figure?.script).toBeDefined();
     run.seekTime((whole.captions[2]?.timeMs ?? 0) + 0.25);
     run.crash(3);
     run.advance(20);
@@ -281,7 +285,7 @@ test.each(SCENARIOS)('captions do not change the run of %s', { tags: 'full' }, a
   run.runScript();
   const { figure, texts } = await post(run);
   expect(texts).not.toEqual([]);
-  expect(figure?.divergenceMs).toBeNull();
+  expect(figure?.script).toBeDefined();
 });
 
 test('a run that is too long is left out of the address', () => {

@@ -63,8 +63,6 @@ class User {
   readonly log: string[] = [];
   readonly #random: Random;
   readonly #branches = new Map<number, Move[]>([[0, []]]);
-  /** Presses that Undo has taken back. */
-  #undone: Move[] = [];
 
   constructor(store: Store, random: Random) {
     this.store = store;
@@ -77,6 +75,10 @@ class User {
 
   get #moves(): Move[] {
     return this.#branches.get(this.#header.branch) ?? [];
+  }
+
+  get #menu(): number[] {
+    return this.store.workbench.branches.list(runOf(this.store)).map(({ id }) => id);
   }
 
   /** A new branch has the moves of its parent up to the fork. */
@@ -158,17 +160,13 @@ class User {
   }
 
   undo(): void {
-    this.store.changed();
-    const last = this.store.state.undo.notes().done.at(-1);
-    const move = last && this.#branches.get(last.branch)?.find(({ step }) => step === last.before.step);
-    if (!move) return;
+    const [before, move] = [this.#header.branch, this.#moves.findLast(({ kind }) => kind !== 'settled')];
     COMMANDS.undo(this.store, undefined);
     this.#noteBranches();
-    if (['add', 'voters', 'stop'].includes(move.kind)) this.#undone.push(move);
-    expect(
-      this.#moves.filter((one) => this.#undone.includes(one)),
-      this.log.join('\n'),
-    ).toEqual([]);
+    // A run from a link has nothing to undo.
+    if (this.#header.branch === before) return;
+    expect(stepOf(this.store), this.log.join('\n')).toBe(move?.step);
+    expect(this.#moves, this.log.join('\n')).not.toContain(move);
   }
 
   rewind(): void {
@@ -180,8 +178,7 @@ class User {
   }
 
   switchBranch(): void {
-    COMMANDS.branch(this.store, this.#random.pick([...this.#branches.keys()]));
-    this.#undone = [];
+    COMMANDS.branch(this.store, this.#random.pick(this.#menu));
   }
 
   async reload(): Promise<void> {
@@ -189,6 +186,10 @@ class User {
   }
 
   async followLink(): Promise<void> {
+    // A link has only the branches of the menu, and numbers them anew.
+    const kept = this.#menu.map((id) => this.#branches.get(id) ?? []);
+    this.#branches.clear();
+    for (const [id, moves] of kept.entries()) this.#branches.set(id, moves);
     this.store = await followLink(this.store);
   }
 

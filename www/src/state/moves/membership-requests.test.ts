@@ -132,6 +132,8 @@ test('a second Undo does not bring the press back, and Redo does', async () => {
   undo(store);
   expect(play(store)).toEqual(UNCHANGED);
   COMMANDS.redo(store, undefined);
+  expect(play(store)).toEqual(UNCHANGED);
+  COMMANDS.redo(store, undefined);
   expect(play(store).voters).toEqual([...FIVE, 6]);
 });
 
@@ -231,7 +233,9 @@ async function storedAddition(hasHistory: boolean): Promise<Store> {
     { before: { branch: 0, step: start + 1 }, branch: 0, goal },
   ];
   const goals = hasHistory ? [{ branch: 0, step: start + 1, goal }] : undefined;
-  return reload(store, ({ runs }) => Object.assign(runs[0] ?? {}, { trail: { done, undone: [] }, goals }));
+  return reload(store, ({ runs }) =>
+    Object.assign(runs[0] ?? {}, { undo: undefined, trail: { done, undone: [] }, goals }),
+  );
 }
 
 test('a session of 0.1.14 resumes its change at Undo', async () => {

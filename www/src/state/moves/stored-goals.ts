@@ -1,8 +1,8 @@
 // Up to release 0.1.15, a session kept the user's membership changes beside its run. Such a change still goes on.
 
+import { ancestry } from '../../engine/ancestry.js';
 import type { Cluster } from '../../engine.js';
 import type { MembershipGoal } from '../../model/membership-request.js';
-import { ancestry } from '../author-marks.js';
 import type { BranchStep } from '../runs/undo-stack.js';
 
 /** From this moment on, `goal` is in progress. `null`: the change has been reached or stopped. */

@@ -137,7 +137,7 @@ export abstract class Playback {
   }
 
   /** The last step that is still in the story. */
-  protected lastStepOf(_story: Story): number {
-    return this.firstAction.value?.step ?? Number.POSITIVE_INFINITY;
+  protected lastStepOf(story: Story): number {
+    return story.leftAt ?? this.firstAction.value?.step ?? Number.POSITIVE_INFINITY;
   }
 }

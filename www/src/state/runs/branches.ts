@@ -1,56 +1,68 @@
-import type { Packed } from '../../engine/formats/transcript.js';
-import type { Run } from '../../engine/run.js';
+import { ancestry } from '../../engine/ancestry.js';
+import { can, type Run } from '../../engine/run.js';
 import type { BranchView, Cluster } from '../../engine.js';
 import { pageError } from '../../model/reasons.js';
-import { loadModule } from '../failure.js';
+import { arrange, withDescendants } from './branch-tree.js';
 
 /** Longest name of a branch. */
 export const MAX_NAME = 60;
 
-/** The user's renames and deletions in one run. */
+/** A branch as the menu shows it. */
+export interface ListedBranch extends BranchView {
+  /** It is 0 for the main branch. Unlike the id, it stays the same after an Undo. */
+  number: number;
+}
+
+/** What the user has done to the branches of one run. */
 interface BranchEdits {
+  /** By the id of the original. */
   names: Map<number, string>;
   /** For each deletion, oldest first, the ids of the branches that it removed. */
   deletions: number[][];
+  /** The branches that Undo or Redo has left. */
+  hidden: Set<number>;
+  /** For each shorter copy that Undo has made, the branch whose place and name it has. */
+  originals: Map<number, number>;
 }
 
 /** `BranchEdits` as plain data, which the session stores beside the run's recording. */
 export interface BranchNotes {
   names: [branch: number, name: string][];
   deletions: number[][];
+  hidden?: number[];
+  originals?: [copy: number, original: number][];
 }
 
 /**
- * The branches of a run with the user's names and deletions. The engine never deletes a branch, so a deletion can be undone
- * while the run exists. Saved and shared runs carry the names and omit deleted branches.
+ * The branches of a run as the user sees them. The engine never deletes or shortens a branch. So Undo hides one, and puts a
+ * shorter copy in its place, and every edit can be reversed while the run exists.
+ *
+ * A cluster saves exactly the branches that are listed here. Only the session stores the others.
  */
 export class BranchBook {
   /** Kept for each run, because the user can return to an earlier one. */
   readonly #edits = new WeakMap<Run, BranchEdits>();
 
-  /** The branches that are not deleted, with their names. */
-  list(run: Run): BranchView[] {
-    const notes = this.#editsOf(run);
+  /** The branches of the menu, with their names. Each parent is one of them. */
+  list(run: Run): ListedBranch[] {
     const all = run.branches();
-    // Undo or a script can switch to a deleted branch. That restores it and its ancestors.
-    for (let at = all.find((branch) => branch.current); at; at = all[at.parent ?? -1]) {
-      const { id } = at;
-      notes.deletions = notes.deletions.filter((ids) => !ids.includes(id));
-    }
-    const gone = new Set(notes.deletions.flat());
-    return all
-      .filter(({ id }) => !gone.has(id))
-      .map((branch) => ({ ...branch, name: notes.names.get(branch.id) ?? branch.name }));
+    const edits = this.#edits.get(run);
+    if (!edits || !can(run, 'cluster')) return all.map((branch) => ({ ...branch, number: branch.id }));
+    restoreCurrent(run, all, edits);
+    const deleted = new Set(edits.deletions.flat());
+    const kept = named(all, edits).filter(({ id }) => !deleted.has(id) && !edits.hidden.has(id));
+    kept.sort((a, b) => a.number - b.number);
+    return arrange(kept, all).map((branch) => ({ ...branch, actions: run.transcript.countActions(branch, all) }));
   }
 
-  current(run: Run): BranchView | undefined {
+  current(run: Run): ListedBranch | undefined {
     return this.list(run).find((branch) => branch.current);
   }
 
   rename(cluster: Cluster, id: number, name: string): void {
-    const branch = this.#find(cluster, id);
+    this.#find(cluster, id);
     const clean = name.replaceAll(/\s+/g, ' ').trim().slice(0, MAX_NAME);
-    if (clean !== '') this.#editsOf(cluster).names.set(branch.id, clean);
+    if (clean !== '') this.#editsOf(cluster).names.set(this.originalOf(cluster, id), clean);
   }
 
   /** Deletes a branch and its descendants. If one of them is current, switches to the fork point. */
@@ -65,70 +77,88 @@ export class BranchBook {
 
   /** The branch that was deleted last, and its number of descendants. */
   lastDeleted(cluster: Cluster): { name: string; others: number } | null {
-    const { names, deletions } = this.#editsOf(cluster);
-    const ids = deletions.at(-1);
-    const first = cluster.branches().find(({ id }) => id === ids?.[0]);
-    return ids && first ? { name: names.get(first.id) ?? first.name, others: ids.length - 1 } : null;
+    const edits = this.#edits.get(cluster);
+    const ids = edits?.deletions.at(-1);
+    if (!edits || !ids) return null;
+    const first = named(cluster.branches(), edits).find(({ id }) => id === ids[0]);
+    return first ? { name: first.name, others: ids.length - 1 } : null;
   }
 
   /** Undoes the last deletion. */
   restore(cluster: Cluster): void {
-    this.#editsOf(cluster).deletions.pop();
+    this.#edits.get(cluster)?.deletions.pop();
   }
 
-  /** Serializes the run with the user's branch names, and without the deleted branches. */
-  save(cluster: Cluster): Packed {
-    const kept = this.list(cluster);
-    const { names, deletions } = this.#editsOf(cluster);
-    if (names.size === 0 && deletions.length === 0) return cluster.pack();
-    const newIds = new Map(kept.map(({ id }, at) => [id, at]));
-    return cluster.pack((document) => {
-      const branches = kept.flatMap(({ id, name }) => {
-        const branch = document.branches[id];
-        if (!branch) return [];
-        return { ...branch, name, ...(branch.parent === undefined ? {} : { parent: newIds.get(branch.parent) ?? 0 }) };
-      });
-      return { ...document, branches, current: newIds.get(document.current) ?? 0 };
-    });
+  /** The branch of which this one is a shorter copy, or else its own id. */
+  originalOf(run: Run, id: number): number {
+    return this.#edits.get(run)?.originals.get(id) ?? id;
   }
 
-  /** The renames and deletions of a run, for `recall`. */
+  /** Hides a branch. The run must have left it. */
+  hide(cluster: Cluster, id: number): void {
+    this.#editsOf(cluster).hidden.add(id);
+  }
+
+  /** Lists the current branch again, if it was hidden. */
+  showCurrent(cluster: Cluster): void {
+    this.#editsOf(cluster).hidden.delete(cluster.frame().header.branch);
+  }
+
+  /** Hides a branch, and gives its place and its name to the current one. */
+  replaceByCurrent(cluster: Cluster, id: number): void {
+    const { hidden, originals } = this.#editsOf(cluster);
+    const { branch } = cluster.frame().header;
+    const original = this.originalOf(cluster, id);
+    if (branch !== original) originals.set(branch, original);
+    hidden.add(id);
+    this.showCurrent(cluster);
+  }
+
+  /** The edits of a run, for `recall`. */
   notes(run: Run): BranchNotes {
-    const { names, deletions } = this.#editsOf(run);
-    return { names: [...names], deletions: [...deletions] };
+    const { names = [], deletions = [], hidden = [], originals = [] } = this.#edits.get(run) ?? {};
+    return { names: [...names], deletions: [...deletions], hidden: [...hidden], originals: [...originals] };
   }
 
-  /** Restores the renames and deletions of a run that was stored with all its branches. */
-  recall(run: Run, { names, deletions }: BranchNotes): void {
-    this.#edits.set(run, { names: new Map(names), deletions: [...deletions] });
+  /** Restores the edits of a run that was stored with all its branches. */
+  recall(run: Run, { names, deletions, hidden, originals }: BranchNotes): void {
+    if (!can(run, 'cluster')) return;
+    const edits = { names: new Map(names), deletions, hidden: new Set(hidden), originals: new Map(originals) };
+    Object.assign(this.#editsOf(run), edits);
   }
 
-  /** The run as the hash of a URL, like `Cluster.link`; `recordingIn` reads it. */
-  async link(cluster: Cluster): Promise<string> {
-    const recording = this.save(cluster);
-    const { linkToRun } = await loadModule(import('../sharing/link-text.js'));
-    return linkToRun(recording);
-  }
-
-  #find(cluster: Cluster, id: number): BranchView {
+  #find(cluster: Cluster, id: number): ListedBranch {
     const found = this.list(cluster).find((branch) => branch.id === id);
     if (!found) throw pageError('noSuchBranch', { branch: id });
     return found;
   }
 
-  #editsOf(run: Run): BranchEdits {
-    let notes = this.#edits.get(run);
-    if (!notes) {
-      notes = { names: new Map(), deletions: [] };
-      this.#edits.set(run, notes);
+  #editsOf(cluster: Cluster): BranchEdits {
+    let edits = this.#edits.get(cluster);
+    if (!edits) {
+      edits = { names: new Map(), deletions: [], hidden: new Set(), originals: new Map() };
+      this.#edits.set(cluster, edits);
+      cluster.transcript.chooseBranches = () => this.list(cluster);
     }
-    return notes;
+    return edits;
   }
 }
 
-/** A branch and its descendants. Relies on parents being listed before their children. */
-function withDescendants(branches: readonly BranchView[], id: number): number[] {
-  const ids = [id];
-  for (const branch of branches) if (branch.parent !== null && ids.includes(branch.parent)) ids.push(branch.id);
-  return ids;
+/** A script can switch to any branch, which restores it. A deleted one brings back its ancestors. */
+function restoreCurrent(run: Run, all: readonly BranchView[], edits: BranchEdits): void {
+  const shown = run.frame().header.branch;
+  edits.hidden.delete(shown);
+  if (!edits.deletions.some((ids) => ids.includes(shown))) return;
+  const way = ancestry(all, shown);
+  edits.deletions = edits.deletions.filter((ids) => !way.some(({ branch }) => ids.includes(branch)));
+}
+
+/** All branches of the engine with their numbers and names. The copies that Undo makes use up no number. */
+function named(all: readonly BranchView[], { names, originals }: BranchEdits): ListedBranch[] {
+  const numbers = new Map(all.filter(({ id }) => !originals.has(id)).map(({ id }, at) => [id, at]));
+  return all.map((branch) => {
+    const { id, name } = all[originals.get(branch.id) ?? branch.id] ?? branch;
+    const number = numbers.get(id) ?? id;
+    return { ...branch, number, name: names.get(id) ?? (name === `branch ${id}` ? `branch ${number}` : name) };
+  });
 }

@@ -11,6 +11,7 @@ import type { Source } from '../sources/source.js';
 import type { Store } from '../store.js';
 import { newRunView, type RunView } from '../ui-state.js';
 import type { Workbench } from '../workbench.js';
+import { arrivalFrom } from './arrival.js';
 import { Loading } from './loading.js';
 import type { RequestToken } from './requests.js';
 
@@ -196,13 +197,14 @@ export class RunLoader {
     try {
       run = await this.#openSource(source);
       await store.playbacks.prepare(run);
-      const selection = selectionIn(source.text ?? source.src ?? '', run.frame().header.servers);
+      const link = source.text ?? source.src ?? '';
+      const selection = selectionIn(link, run.frame().header.servers);
       if (!request.isLatest) {
         run.dispose();
         return false;
       }
       store.close(store.surface.keepsEarlierRun && store.cluster !== null && store.workbench.stack.keepIfModified());
-      this.#show(run, source, { ...newRunView(), ...(selection && { selection }) });
+      this.#show(run, source, { ...newRunView(), arrival: arrivalFrom(link), ...(selection && { selection }) });
       return true;
     } catch (error) {
       if (run !== store.run) run?.dispose();

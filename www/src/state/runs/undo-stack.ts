@@ -1,6 +1,8 @@
+import { ancestry } from '../../engine/ancestry.js';
 import type { Run } from '../../engine/run.js';
 import type { Cluster } from '../../engine.js';
 import type { MembershipGoal } from '../../model/membership-request.js';
+import type { BranchBook } from './branches.js';
 
 /** A moment of a run. */
 export interface BranchStep {
@@ -8,25 +10,35 @@ export interface BranchStep {
   step: number;
 }
 
-/** An action: the moment before it, and the branch that it is on. */
-export interface Done {
-  before: BranchStep;
-  branch: number;
-  /** Only releases up to 0.1.15 wrote this: the membership change that was in progress before it. */
+/** An action: the branch that it was made on, and the number of steps before it. */
+export interface Done extends BranchStep {
+  /** It was made in the past, and so began its branch. */
+  opensBranch?: boolean;
+  /** The copy without this action that Redo has left. Undo uses it again, because the engine limits the branches. */
+  copy?: number;
+  /** Only an action of release 0.1.15 or earlier has this: the membership change that was in progress before it. */
   goal?: MembershipGoal | null;
-  /** Undo continues on a new branch: it started or stopped a membership change, or was a search that the user interrupted. */
-  setsGoal?: boolean;
 }
 
-/** An undone action, and where the run was when it was undone. */
-export interface Undone extends Done {
-  after: BranchStep;
-  /** Like `goal`, for that moment. */
-  goalAfter?: MembershipGoal | null;
+/** An Undo that Redo can reverse. */
+export interface Undone {
+  /** Where the run was. */
+  from: BranchStep;
+  /** The branch that was shown afterwards. */
+  to: number;
+  /** `to` is a shorter copy of the branch of `from`, and took its place. */
+  isCopy: boolean;
+  /** Like `Done.goal`, for the moment `from`. */
+  goal?: MembershipGoal | null;
 }
 
-/** What an undo or a redo restores besides the moment. Only an action of release 0.1.15 or earlier has a `goal`. */
-export interface Restored {
+/** What an Undo or a Redo has done. */
+export interface Change {
+  /** The number of steps before the action. */
+  step: number;
+  /** The branch whose place the current one has taken, if any. */
+  replaced: number | null;
+  /** As in `Done`. */
   goal: MembershipGoal | null | undefined;
 }
 
@@ -40,12 +52,17 @@ export interface UndoNotes {
 export const MAX_UNDO = 200;
 
 /**
- * The user's actions on a run, in order. Undo deletes nothing: it moves the run to the moment before the action, and a
- * new action there opens a branch.
+ * The user's actions on a run, in order, on all its branches.
+ *
+ * Undo ends the branch that is shown just before its last action, and the run goes on without that. An action that began a branch
+ * takes the branch with it. Other branches never change. What is taken back stays in the engine for Redo, on a hidden branch.
  */
 export class UndoStack {
   readonly #done: Done[];
   readonly #undone: Undone[];
+  #isActing = false;
+  #takenBack: number | undefined;
+  #stopWatching: (() => void) | undefined;
 
   constructor({ done, undone }: UndoNotes = { done: [], undone: [] }) {
     this.#done = done;
@@ -56,76 +73,112 @@ export class UndoStack {
     return { done: this.#done, undone: this.#undone };
   }
 
-  /** Carries out an action. A refused one is not recorded. */
-  act<T>(run: Run, action: () => T, options: Pick<Done, 'setsGoal'> = {}): T {
-    this.follow(run);
-    const before = momentOf(run);
-    const outcome = action();
-    this.add({ ...options, before, branch: momentOf(run).branch });
-    return outcome;
+  /** Whether the user has never acted on the run. */
+  get isEmpty(): boolean {
+    return this.#done.length === 0;
   }
 
-  /** Records something that has been done already. */
+  /** The branch whose next step Undo or Rewind has just taken back, if any. A run cannot tell that. */
+  get takenBack(): number | undefined {
+    return this.#takenBack;
+  }
+
+  /** Carries out any number of actions as one. If the run has not changed, nothing is recorded. */
+  act<T>(run: Run, action: () => T): T {
+    if (this.#isActing) return action();
+    const before = momentOf(run);
+    this.#isActing = true;
+    try {
+      return action();
+    } finally {
+      this.#isActing = false;
+      const { branch, step } = momentOf(run);
+      if (step !== before.step) this.add({ branch, step: before.step, opensBranch: branch !== before.branch });
+    }
+  }
+
+  /** Records something that has been done already. During `act`, it is a part of that action. */
   add(done: Done): void {
+    if (this.#isActing) return;
     this.#done.push(done);
     this.#done.splice(0, this.#done.length - MAX_UNDO);
     this.#undone.length = 0;
   }
 
-  /** Marks undone actions as done again once playback has passed them, so that they can be undone again. */
-  follow(run: Run): void {
-    const { branch, step } = momentOf(run);
-    for (let last = this.#undone.at(-1); last; last = this.#undone.at(-1)) {
-      if (last.before.branch !== branch || last.branch !== branch || step <= last.before.step) return;
-      this.#undone.pop();
-      this.#done.push(asDone(last));
-    }
-  }
-
-  /**
-   * The moment before the last undone action, if playing on from the current position would repeat that action. `null`
-   * otherwise, such as when the action opened a branch of its own.
-   */
-  undoneIn(cluster: Cluster): BranchStep | null {
-    this.follow(cluster);
-    const { before, branch } = this.#undone.at(-1) ?? {};
-    const now = momentOf(cluster);
-    return before && branch === before.branch && now.branch === branch && now.step <= before.step ? before : null;
-  }
-
-  /** Goes to the moment before the last action. `null`: there is no action. */
-  undo(cluster: Cluster): Restored | null {
-    this.follow(cluster);
-    const last = this.#done.pop();
+  /** Takes back the last action of the branch that is shown. `null`: it has none. */
+  undo(cluster: Cluster, book: BranchBook): Change | null {
+    const last = this.#lastOn(cluster);
     if (!last) return null;
-    this.#undone.push({ ...last, after: momentOf(cluster) });
-    cluster.switchBranch(last.before.branch, last.before.step);
-    // Fork, because on this branch playback would repeat the press.
-    if (last.setsGoal && last.branch === last.before.branch) this.#moveToFork(last.before, cluster.fork());
-    return { goal: last.goal };
-  }
-
-  /** Returns to where the run was before the last undo. `null`: there is nothing to redo. */
-  redo(cluster: Cluster): Restored | null {
-    this.follow(cluster);
-    const last = this.#undone.pop();
-    if (!last) return null;
-    this.#done.push(asDone(last));
-    cluster.switchBranch(last.after.branch, last.after.step);
-    return { goal: last.goalAfter };
-  }
-
-  /** The earlier actions are on the new branch too. Undoing them there keeps the undone press out of their future. */
-  #moveToFork({ branch, step }: BranchStep, fork: number): void {
-    for (const done of this.#done) {
-      if (done.before.step > step) continue;
-      if (done.branch === branch) done.branch = fork;
-      if (done.before.branch === branch) done.before = { ...done.before, branch: fork };
+    const from = momentOf(cluster);
+    const { parent = null, forkStep } = book.current(cluster) ?? {};
+    const hasOpened = last.opensBranch && book.originalOf(cluster, from.branch) === last.branch;
+    const isCopy = !(hasOpened && parent !== null && forkStep === last.step);
+    if (isCopy) {
+      switchToCopy(cluster, book, last);
+      book.replaceByCurrent(cluster, from.branch);
+    } else {
+      cluster.switchBranch(parent, last.step);
+      book.hide(cluster, from.branch);
     }
+    this.#undone.push({ from, to: momentOf(cluster).branch, isCopy });
+    this.markTakenBack(cluster, from.branch);
+    return { step: last.step, replaced: isCopy ? from.branch : null, goal: last.goal };
+  }
+
+  /** Returns to where the run was before the last Undo that led to the branch that is shown. `null`: there is none. */
+  redo(cluster: Cluster, book: BranchBook): Change | null {
+    const { branch } = momentOf(cluster);
+    const last = this.#undone.findLast(({ to }) => to === branch);
+    if (!last) return null;
+    cluster.switchBranch(last.from.branch, last.from.step);
+    this.#undone.splice(this.#undone.indexOf(last), 1);
+    const redone = this.#lastOn(cluster);
+    if (last.isCopy) book.replaceByCurrent(cluster, branch);
+    else book.showCurrent(cluster);
+    if (last.isCopy && redone) redone.copy = branch;
+    return { step: redone?.step ?? last.from.step, replaced: last.isCopy ? branch : null, goal: last.goal };
+  }
+
+  /** Call this at the step before a move. `branch` is the one that has the move. The next step or seek clears the mark. */
+  markTakenBack(cluster: Cluster, branch: number): void {
+    const marked = momentOf(cluster);
+    this.#takenBack = branch;
+    this.#stopWatching?.();
+    this.#stopWatching = cluster.onChange(() => {
+      const now = momentOf(cluster);
+      if (now.branch === marked.branch && now.step === marked.step) return;
+      this.#takenBack = undefined;
+      this.#stopWatching?.();
+    });
+  }
+
+  /** The last action of the current branch, which may have inherited it. */
+  #lastOn(cluster: Cluster): Done | undefined {
+    const way = ancestry(cluster.branches(), momentOf(cluster).branch);
+    const ends = new Map(way.map(({ branch, upTo }) => [branch, upTo]));
+    return this.#done.findLast(({ branch, step }) => step < (ends.get(branch) ?? 0));
   }
 }
 
-const asDone = ({ after: _after, goalAfter: _goalAfter, ...done }: Undone): Done => done;
+/** Goes to a copy of the current branch that ends just before an action. If the engine has no room for one, nothing changes. */
+function switchToCopy(cluster: Cluster, book: BranchBook, done: Done): void {
+  const from = momentOf(cluster);
+  const copy = cluster.branches()[done.copy ?? -1];
+  delete done.copy;
+  // Auto traffic may have acted on it, or it may be the copy of another branch that has this action too.
+  const fits = copy?.actions === 0 && book.originalOf(cluster, copy.id) === book.originalOf(cluster, from.branch);
+  if (fits) {
+    cluster.switchBranch(copy.id, done.step);
+    return;
+  }
+  cluster.seek(done.step);
+  try {
+    cluster.fork();
+  } catch (error) {
+    cluster.seek(from.step);
+    throw error;
+  }
+}
 
 function momentOf(run: Run): BranchStep {
   const { branch, step } = run.frame().header;

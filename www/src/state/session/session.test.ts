@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
+import { Transcript } from '../../engine/formats/transcript.js';
 import { Cluster } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { NO_MARKUP } from '../host.js';
@@ -29,7 +30,7 @@ function newStore(stack: Awaited<ReturnType<typeof stacked>>[] = []) {
 /** A run whose recording is so long. */
 async function stacked(length: number) {
   const cluster = await Cluster.create({ servers: 3, seed: length });
-  cluster.save = () => ' '.repeat(length);
+  cluster.transcript.pack = () => ' '.repeat(length);
   return { run: cluster, source: { servers: 3, seed: length }, view: newRunView(), replacedBy: 'file' as const };
 }
 
@@ -48,7 +49,7 @@ test('when the runs do not all fit, the current one is stored first, then the ol
 
 test('a current run that is too long to store restarts without its notes, and the others are restored', async () => {
   const [shown, left] = await Promise.all([stacked(MAX_SESSION + 1), stacked(7)]);
-  left.run.save = Cluster.prototype.save;
+  left.run.transcript.pack = Transcript.prototype.pack;
   const { session, tooLong } = buildSession(newStore([left]), {}, shown);
   expect(tooLong).toEqual([shown.run]);
   const again = await restore(structuredClone(session), newStore());
@@ -65,7 +66,7 @@ test('if the source text is also too long to store, the page opens its original 
 
 test('only the damaged fields of a stored run are dropped', async () => {
   const shown = await stacked(3);
-  shown.run.save = Cluster.prototype.save;
+  shown.run.transcript.pack = Transcript.prototype.pack;
   const { session } = buildSession(newStore([]), {}, shown);
   const [kept] = session.runs;
   const damage = {

@@ -13,7 +13,7 @@ import type { Source } from '../sources/source.js';
 import type { Store } from '../store.js';
 import type { StackedRun } from '../ui-state.js';
 
-/** A run in its stored form. The recording has the actions, the branches and the current moment. */
+/** A run in its stored form. The recording has the actions, all branches, also hidden ones, and the current moment. */
 export interface StoredRun {
   /** `null`: it is opened from its source again, because it is too long or has no engine. */
   recording: Packed | null;
@@ -22,8 +22,13 @@ export interface StoredRun {
   display?: Display;
   /** The author's captions and expectations. */
   marks?: Mark[];
-  /** The undo stack. */
-  trail?: UndoNotes;
+  undo?: UndoNotes;
+  /** The undo stack of release 0.1.17 or earlier. */
+  trail?: unknown;
+  /** As in `UndoStack`. */
+  takenBack?: number | undefined;
+  /** As in `Arrival`. */
+  isStepped?: boolean;
   /** The membership changes that the user has asked for in release 0.1.15 or earlier. */
   goals?: readonly StoredGoal[];
   selection: Selection | null;
@@ -146,14 +151,16 @@ function toStoredRun(
   replacedBy: StackedRun['replacedBy'] | null,
   { workbench: { branches, author, stack } }: Store,
 ): StoredRun {
-  const { selection, explained, subject, undo, goals } = view;
+  const { selection, explained, subject, undo, arrival, goals } = view;
   return {
-    recording: can(run, 'cluster') ? run.pack() : null,
+    recording: can(run, 'cluster') ? run.transcript.pack() : null,
     source,
     notes: branches.notes(run),
     display: displayOf(run),
     marks: author.marksOf(run),
-    trail: undo.notes(),
+    undo: undo.notes(),
+    takenBack: undo.takenBack,
+    isStepped: arrival.isStepped,
     goals,
     selection,
     explained,

@@ -74,3 +74,12 @@ export function selection(servers: number): is.Check<Selection> {
     return objectWith<Selection>(shape)(value, path);
   };
 }
+
+/** Returns a stored value if it passes the check, and the fallback if it is damaged or absent. */
+export function validOr<T>(check: is.Check<T>, stored: unknown, fallback: T): T {
+  try {
+    return check(stored, 'session');
+  } catch {
+    return fallback;
+  }
+}

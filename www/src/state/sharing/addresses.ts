@@ -5,7 +5,9 @@ import { displayOf, withDisplayLink } from '../../model/figure/display.js';
 import { selectionText } from '../../model/selection.js';
 import { copyText } from '../../util/clipboard.js';
 import { rulesEverOff } from '../queries/modified.js';
+import { STEPPED } from '../runs/arrival.js';
 import type { Store } from '../store.js';
+import { linkOf } from './shown-branch.js';
 
 /** Some programs cut longer links off. */
 export const LONG_LINK = 2_048;
@@ -15,20 +17,18 @@ export const MAX_LINK = MAX_HASH;
 /** Marks the link of a modified run, for people who read the link without opening it. */
 const MODIFIED = 'modified-raft';
 
-/** The URL of a run at its current moment, including the selection. */
-export async function addressOf(cluster: Cluster, { workbench, state }: Store): Promise<string> {
-  const link = withDisplayLink(await workbench.branches.link(cluster), displayOf(cluster));
+/** The URL of a run at its current moment, with the branches of the menu, the selection and the kind of sentence. */
+export async function addressOf(cluster: Cluster, { state }: Store, home: URL): Promise<string> {
   const selected = state.selection ? `&select=${selectionText(state.selection)}` : '';
-  return addressWith(`${link}${selected}`, rulesEverOff(cluster).length > 0, state.home);
+  const stepped = state.arrival.isStepped ? `&${STEPPED}` : '';
+  const isModified = rulesEverOff(cluster).length > 0;
+  const link = withDisplayLink(await linkOf(cluster), displayOf(cluster));
+  return addressWith(`${link}${selected}${stepped}`, isModified, home);
 }
 
-/**
- * Builds the full URL for a link's hash. If there is no home page, returns just the hash, which the `src` attribute
- * accepts.
- */
-export function addressWith(link: string, isModified: boolean, home: URL | null): string {
+/** Builds the full URL for a link's hash. A hash alone is no address, so an element without a home offers no link. */
+export function addressWith(link: string, isModified: boolean, home: URL): string {
   const hash = isModified ? `${link}&${MODIFIED}` : link;
-  if (!home) return hash;
   const isHere =
     home.origin === location.origin &&
     [home, new URL('.', home)].some(({ pathname }) => pathname === location.pathname);

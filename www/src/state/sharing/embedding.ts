@@ -1,12 +1,20 @@
 import { MAX_HASH } from '../../engine/formats/link.js';
 import type { Run } from '../../engine/run.js';
+import type { Cluster } from '../../engine.js';
+import { displayOf, withDisplayLink } from '../../model/figure/display.js';
 import type { Action } from '../../model/index.js';
+import { linkOf, shownBranch } from './shown-branch.js';
 
 /** HTML that embeds the element. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
 export function embedHtml(src: string, controls: 'full' | 'mini', home: URL | null): string {
   const script = scriptUrl(home);
   const shown = controls === 'full' ? 'controls' : 'show="ring logs caption"';
   return `<script data-cfasync="false" type="module" src="${escapeAttribute(script)}"></script>\n<raft-playground src="${escapeAttribute(src)}" ${shown}></raft-playground>`;
+}
+
+/** The `src` of an element that shows the current branch, and no other. */
+export async function embeddedLink(cluster: Cluster): Promise<string> {
+  return withDisplayLink(await linkOf(cluster, shownBranch(cluster)), displayOf(cluster));
 }
 
 /**
@@ -36,6 +44,13 @@ export function suitsRows(run: Run): boolean {
     run.markers({ commits: false }).flatMap((one) => (one.event === 'acted' && one.step <= step ? one.data.type : [])),
   );
   return LOG_ACTIONS.some((type) => types.has(type)) && !types.has('cut') && !types.has('flap');
+}
+
+/** The Embed page with the current branch, up to the current moment. */
+export async function postUrl(cluster: Cluster, home: URL, runId?: string): Promise<string> {
+  const asRows = suitsRows(cluster);
+  const link = await linkOf(cluster, shownBranch(cluster, cluster.frame().header));
+  return embedPageUrl(withDisplayLink(link, displayOf(cluster)), home, runId, asRows);
 }
 
 /** The Embed page of the site at `home`, which captions the run of a link (`#v1:…`), or says that it is too long. */

@@ -15,7 +15,7 @@ export async function previewStory(cluster: Cluster, figure: FigureOptions): Pro
   try {
     if (lesson) rememberLesson(copy, lesson);
     const story = runAhead(copy, figure);
-    return story && { ...story, actions };
+    return story && { ...story, branch, actions };
   } finally {
     copy.dispose();
   }

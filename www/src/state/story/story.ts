@@ -1,5 +1,6 @@
 import { type FrameMessage, MESSAGE_KIND } from '../../engine/frame.js';
 import { can, type Run } from '../../engine/run.js';
+import { displayOf } from '../../model/figure/display.js';
 import { checkViews, type FigureOptions, viewsIn } from '../../model/figure/figure.js';
 import {
   endOf,
@@ -116,8 +117,16 @@ function playThrough(paced: PacedRun, story: Story): Moment[] {
   return [...story.moments];
 }
 
-/** Plays the script from the start, and notes where each caption appears. */
+/** Where each caption appears. Moves the run. */
 export function captionMoments(run: Run): Moment[] {
+  const { captions } = displayOf(run);
+  if (!captions) return scriptMoments(run);
+  const end = recordedEnd(run);
+  return captions.filter((one) => hasReached(end, one)).map((one, at) => ({ ...one, number: at + 1 }));
+}
+
+/** Plays the script from the start, and notes where each caption appears. */
+function scriptMoments(run: Run): Moment[] {
   const { script = [] } = run.experiment;
   const moments: Moment[] = [];
   const paced = pacedRun(run);

@@ -58,13 +58,15 @@ export interface Takes {
   open: (() => void) | null;
   play: (() => void) | null;
   take: (as: TakeCommand['as']) => void;
+  /** There is a page that can open a link. */
+  hasLink: boolean;
 }
 
-export function takes({ open, play, take }: Takes, t: PanelStrings): TemplateResult {
+export function takes({ open, play, take, hasLink }: Takes, t: PanelStrings): TemplateResult {
   return html`<div class="buttons takes">
     ${play ? html`<button type="button" class="primary" data-do="play-found" title=${t.lab.openHint} @click=${play}>${t.lab.play}</button>` : nothing}
     ${open ? html`<button type="button" class=${play ? '' : 'primary'} data-do="open-found" title=${t.lab.openHint} @click=${open}>${t.lab.open}</button>` : nothing}
-    <button type="button" data-do="link-found" @click=${() => take('link')}>${t.lab.copyLink}</button>
+    ${hasLink ? html`<button type="button" data-do="link-found" @click=${() => take('link')}>${t.lab.copyLink}</button>` : nothing}
     <button type="button" data-do="save-found" @click=${() => take('file')}>${t.lab.saveJson}</button>
   </div>`;
 }

@@ -66,10 +66,11 @@ function isTake(command: { do: string }): command is TakeCommand {
 /** Copies a link to a scenario, or saves it as a file, marked if it is modified Raft. Resolves to a notice. */
 async function exportScenario({ as, scenario }: TakeCommand, { store, t }: PanelContext): Promise<string> {
   const isModified = beginsModified(scenario, store.summary.rules);
-  if (as === 'link') {
+  const { home } = store.state;
+  if (as === 'link' && home) {
     const address = Cluster.fromScenario(scenario)
       .then((cluster) => cluster.link().finally(() => cluster.dispose()))
-      .then((link) => addressWith(link, isModified, store.state.home));
+      .then((link) => addressWith(link, isModified, home));
     return copyAddress(address, t, store);
   }
   const name = fileName(scenario.id, isModified, 'json');

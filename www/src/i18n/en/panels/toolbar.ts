@@ -35,6 +35,7 @@ export const toolbar = {
   inFlight: (messages: number): string => `${messages} in flight`,
   inFlightHint: 'Pause, and choose a message to deliver or drop',
   electing: 'The servers will now elect a leader.',
+  playFromStart: 'Play from the start',
   playToElect: 'Press Play to let the servers elect a leader.',
   suggestion: 'Press Write, then select the leader and crash it. Does the write survive?',
   nowCrash: (leader: string): string => `Now select the leader, ${leader}, and crash it.`,

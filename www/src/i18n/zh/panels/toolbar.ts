@@ -32,6 +32,7 @@ export const toolbar: Strings['toolbar'] = {
   inFlight: (messages: number): string => `${messages} 条在途`,
   inFlightHint: '暂停，选择要送达或丢弃的消息',
   electing: '各节点即将选出 Leader。',
+  playFromStart: '从头播放',
   playToElect: '点“播放”，让各节点选出 Leader。',
   suggestion: '先点“写入”，再选中 Leader 让它宕机。数据会丢吗？',
   nowCrash: (leader) => `现在选中 Leader ${leader}，让它宕机。`,

@@ -6,7 +6,11 @@ import { lengthOf } from '../../../ui/length.js';
 
 /** The exports of the draft. */
 export interface Exports {
-  /** The link to the scenario. `null` until it has run successfully. */
+  /** The scenario has run successfully. */
+  isReady: boolean;
+  /** There is a page that can open a link. */
+  hasLink: boolean;
+  /** The link to the scenario, if both are true. */
   link: string | null;
   longLink: number;
   maxLink: number;
@@ -24,20 +28,21 @@ export interface ExportHost {
 
 /** A scenario as a file, a link and HTML. */
 export function exportSection(
-  { link, longLink, maxLink, embed, embedding, file }: Exports,
+  { isReady, hasLink, link, longLink, maxLink, embed, embedding, file }: Exports,
   host: ExportHost,
 ): TemplateResult {
   const { words, id, command } = host;
-  const isUnready = link === null;
   const { isLong, isTooLong, said } = lengthOf(link, longLink, maxLink, words);
   const field = fieldFor(embed);
+  const copyLink = html`
+    <button type="button" data-do="copy-scenario-link" aria-describedby="${id}-length" ?disabled=${!isReady || isTooLong} @click=${() => command({ do: 'link' })}>${words.copyLink}</button>
+    <span class="quiet link-length ${isLong ? 'long' : ''}" id="${id}-length">${isReady ? `${isLong ? '⚠ ' : ''}${said}` : ''}</span>`;
   return html`
     <section aria-labelledby="${id}-give">
       <h3 id="${id}-give">${words.give}</h3>
       <div class="buttons">
-        <button type="button" class=${isLong ? 'primary' : ''} data-do="save-scenario" ?disabled=${isUnready} @click=${() => command({ do: 'save' })}>${words.save}</button>
-        <button type="button" data-do="copy-scenario-link" aria-describedby="${id}-length" ?disabled=${isUnready || isTooLong} @click=${() => command({ do: 'link' })}>${words.copyLink}</button>
-        <span class="quiet link-length ${isLong ? 'long' : ''}" id="${id}-length">${isUnready ? '' : `${isLong ? '⚠ ' : ''}${said}`}</span>
+        <button type="button" class=${isLong ? 'primary' : ''} data-do="save-scenario" ?disabled=${!isReady} @click=${() => command({ do: 'save' })}>${words.save}</button>
+        ${hasLink ? copyLink : nothing}
       </div>
       <div class="author-embed">
         <h4>${words.embed}</h4>

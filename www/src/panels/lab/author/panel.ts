@@ -8,7 +8,6 @@ import { isTooLong } from '../../../state/author-marks.js';
 import type { AuthorState } from '../../../state/author-state.js';
 import { errorText } from '../../../state/failure.js';
 import { beginsModified } from '../../../state/queries/modified.js';
-import type { BranchStep } from '../../../state/runs/undo-stack.js';
 import { addressWith, copy, copyAddress, LONG_LINK, MAX_LINK } from '../../../state/sharing/addresses.js';
 import { embedHtml } from '../../../state/sharing/embedding.js';
 import { readChosenFile } from '../../../state/sources/chosen-file.js';
@@ -43,8 +42,7 @@ const MAX_PAST = 100;
 export const mount: Mount = async (context) => {
   const { store, t } = context;
   const author = new AuthorPanel(context, await t.author(), store.workbench.author, hooksOf(context));
-  const update = (cluster: Cluster) =>
-    author.update(cluster, store.summary.rules, store.state.playing, store.state.undo.undoneIn(cluster));
+  const update = (cluster: Cluster) => author.update(cluster, store.summary.rules, store.state.playing);
   return {
     update,
     commands: {
@@ -80,7 +78,6 @@ class AuthorPanel {
   /** Creating a draft is asynchronous. Commands that arrive meanwhile wait for it. */
   #writing: Promise<void> | null = null;
   #isPlaying = false;
-  #undone: BranchStep | null = null;
   /** The field that changed last. Consecutive edits of one field are one undo step. */
   #lastChange = '';
   #replacements: number;
@@ -103,10 +100,8 @@ class AuthorPanel {
     if (author.text !== null) void this.#checker.open(true);
   }
 
-  /** Everything after `undone` has been undone by the user. */
-  update(cluster: Cluster, rules: readonly RuleView[], isPlaying: boolean, undone: BranchStep | null): void {
+  update(cluster: Cluster, rules: readonly RuleView[], isPlaying: boolean): void {
     this.#cluster = cluster;
-    this.#undone = undone;
     this.#rules = rules;
     this.#isPlaying = isPlaying;
     if (this.#replacements !== this.#author.replacements) {
@@ -214,12 +209,11 @@ class AuthorPanel {
         download(new Blob([`${layOut(finished(draft))}\n`], { type: 'application/json' }), name);
         return remark(t.share.saved(name));
       }
-      case 'link':
-        if (this.#checker.link)
-          remark(
-            await copyAddress(addressWith(this.#checker.link, false, this.#host.store.state.home), t, this.#host.store),
-          );
+      case 'link': {
+        const { link } = this.#exports(draft);
+        if (link) remark(await copyAddress(link, t, this.#host.store));
         return;
+      }
       case 'embed': {
         const { embed } = this.#exports(draft);
         if (embed) await copy(embed, t, this.#host.store);
@@ -252,7 +246,7 @@ class AuthorPanel {
       this.#author.isRecording = false;
       throw new Error(this.#words.tooLong(MAX_LINES));
     }
-    const { scenario, divergenceMs } = await write(this.#recorder.take(this.#cluster, this.#undone));
+    const { scenario, divergenceMs } = await write(this.#recorder.take(this.#cluster));
     this.#author.isRecording = false;
     const draft = named(scenario, this.#words.firstTitle);
     this.#change(draft, '', divergenceMs);
@@ -340,7 +334,7 @@ class AuthorPanel {
     this.#view.update({
       nowMs: header.timeMs,
       isRecording,
-      recorded: showsRun ? this.#recorder.look(cluster, this.#undone) : { rows: [], scriptLines: 0 },
+      recorded: showsRun ? this.#recorder.look(cluster) : { rows: [], scriptLines: 0 },
       draft: draft && this.#drawn(draft),
       claims: (isRecording || draft) && !this.#isPlaying ? claimsNow(cluster) : [],
       canUndo: past.length > 0 || this.#checker.isAhead,
@@ -360,13 +354,16 @@ class AuthorPanel {
   #exports(draft: Scenario): AuthorDraft['exports'] {
     const { embedding } = this.#author;
     const { link } = this.#checker;
+    const { home } = this.#host.store.state;
     const file = this.#fileOf(draft);
     const src = embedding.from === 'file' ? encodeURIComponent(file) : link;
     return {
-      link: link && addressWith(link, false, this.#host.store.state.home),
+      isReady: link !== null,
+      hasLink: home !== null,
+      link: link && home && addressWith(link, false, home),
       longLink: LONG_LINK,
       maxLink: MAX_LINK,
-      embed: link && src && embedHtml(src, embedding.controls, this.#host.store.state.home),
+      embed: link && src && embedHtml(src, embedding.controls, home),
       embedding,
       file,
     };

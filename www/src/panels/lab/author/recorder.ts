@@ -11,7 +11,6 @@ import {
   type Take,
 } from '../../../state/author-marks.js';
 import type { AuthorState } from '../../../state/author-state.js';
-import type { BranchStep } from '../../../state/runs/undo-stack.js';
 import type { Annotation } from './draft.js';
 import { lastRows, type Row } from './steps.js';
 
@@ -24,17 +23,14 @@ export class Recorder {
     this.#author = author;
   }
 
-  /** Everything after `end` has been undone by the user. */
-  take(cluster: Cluster, end: BranchStep | null = null): Take {
-    return { saved: cluster.pack(), marks: this.#author.marksOf(cluster), end };
+  /** The marks name branches by their ids, so the recording has all of them. */
+  take(cluster: Cluster): Take {
+    return { saved: cluster.transcript.pack(), marks: this.#author.marksOf(cluster) };
   }
 
-  look(cluster: Cluster, end: BranchStep | null = null): { rows: Row[]; scriptLines: number } {
-    const isLeft = (one: RecordedAction | Mark) =>
-      end !== null && ('do' in one ? one.step >= end.step : one.step > end.step);
-    const happened = this.#happened(cluster).filter((one) => !isLeft(one));
+  look(cluster: Cluster): { rows: Row[]; scriptLines: number } {
     const rows = lastRows(
-      happened,
+      this.#happened(cluster),
       (one, at): Row => ({
         at,
         step: told(one),

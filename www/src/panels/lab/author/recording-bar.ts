@@ -27,7 +27,7 @@ export const mount: Mount = async ({ root, store, t }) => {
 
   return {
     update(cluster) {
-      const { rows } = recorder.look(cluster, store.state.undo.undoneIn(cluster));
+      const { rows } = recorder.look(cluster);
       const latest = recorder.latestCaption(cluster);
       render(
         html`<div class="recording-bar" role="group" aria-label=${words.recording} tabindex="-1" @keydown=${onKey}>

@@ -7,6 +7,7 @@ import { Cluster, type Scenario } from '../../../engine.js';
 import { author as zh } from '../../../i18n/zh/panels/author.js';
 import { isTooLong, type Mark } from '../../../state/author-marks.js';
 import { AuthorState } from '../../../state/author-state.js';
+import { BranchBook } from '../../../state/runs/branches.js';
 import { UndoStack } from '../../../state/runs/undo-stack.js';
 import { dryRun, linkTo } from './dry-run.js';
 import { Recorder } from './recorder.js';
@@ -149,19 +150,12 @@ test('an action that was undone is not in the script', async () => {
   trail.act(run, () => run.crash(1));
   run.advance(30);
   trail.act(run, () => run.crash(2));
-  expect(trail.undoneIn(run)).toBeNull();
-  trail.undo(run);
-  const end = trail.undoneIn(run);
+  trail.undo(run, new BranchBook());
   const recorder = new Recorder(new AuthorState());
-  expect(recorder.look(run, end).rows).toHaveLength(1);
-  const { scenario, endMs } = await write(recorder.take(run, end));
+  expect(recorder.look(run).rows).toHaveLength(1);
+  const { scenario, endMs } = await write(recorder.take(run));
   expect(scenario.script.flatMap(({ do: action }) => action ?? [])).toEqual([{ type: 'crash', server: 1 }]);
   expect(endMs).toBe(run.frame().header.timeMs);
-  // Continuing the run reaches the action again.
-  run.advance(40);
-  trail.follow(run);
-  run.seek(0);
-  expect(trail.undoneIn(run)).toBeNull();
 });
 
 test('actions are read from the run, including those that bypassed the recorder', async () => {

@@ -30,13 +30,9 @@ export interface Written {
  * original script. No state is copied from the run: replaying the script reproduces it. `cutsScript` leaves out the
  * original lines that the run has not reached.
  */
-export async function write({ saved, marks, end }: Take, { cutsScript = false } = {}): Promise<Written> {
+export async function write({ saved, marks }: Take, { cutsScript = false } = {}): Promise<Written> {
   const cluster = await Cluster.load(saved);
   try {
-    if (end) {
-      cluster.switchBranch(end.branch, end.step);
-      cluster.fork();
-    }
     const run = readSavedRun(cluster);
     const { headStep, endTimeMs } = cluster.frame().header;
     cluster.seek(headStep);

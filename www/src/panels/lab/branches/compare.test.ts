@@ -32,7 +32,7 @@ describe('the book of branches', () => {
   test('knows again what it knew of a run that was saved as a whole, and can still take a deletion back', async () => {
     book.rename(cluster, 3, 'later');
     book.remove(cluster, 2);
-    const again = await Cluster.load(cluster.save());
+    const again = await Cluster.load(cluster.transcript.pack());
     const other = new BranchBook();
     other.recall(again, book.notes(cluster));
     expect(other.list(again)).toEqual(book.list(cluster));
@@ -52,10 +52,10 @@ describe('the book of branches', () => {
     book.rename(cluster, 2, 'x'.repeat(200));
     expect(book.list(cluster)[2]?.name).toHaveLength(MAX_NAME);
 
-    const again = await Cluster.load(book.save(cluster));
+    const again = await Cluster.load(cluster.pack());
     expect(again.branches().map(({ name }) => name)).toEqual(book.list(cluster).map(({ name }) => name));
     expect(again.traceHash()).toBe(cluster.traceHash());
-    const shared = await Cluster.fromLink(await book.link(cluster));
+    const shared = await Cluster.fromLink(await cluster.link());
     expect(shared.branches()[1]?.name).toBe('what if S1 fails');
   });
 
@@ -83,7 +83,7 @@ describe('the book of branches', () => {
   test('saves a run without what was deleted, with the others as they were', async () => {
     cluster.switchBranch(3);
     book.remove(cluster, 1);
-    const again = await Cluster.load(book.save(cluster));
+    const again = await Cluster.load(cluster.pack());
     expect(again.branches().map(({ name, parent, current }) => [name, parent, current])).toEqual([
       ['main', null, false],
       ['branch 3', 0, true],
@@ -105,7 +105,7 @@ describe('the book of branches', () => {
     book.remove(cluster, 1);
     cluster.switchBranch(2);
     expect(ids()).toEqual([0, 1, 2, 3]);
-    const again = await Cluster.load(book.save(cluster));
+    const again = await Cluster.load(cluster.pack());
     expect(again.traceHash()).toBe(cluster.traceHash());
   });
 

@@ -308,6 +308,7 @@ export class ChaosView extends PanelView {
           play: () => this.emit('openScenario', { scenario, breaks: property, play: true }),
           open: () => this.emit('openScenario', { scenario, breaks: property, play: false }),
           take: (as) => this.emit('chaos', { do: 'take', as, scenario }),
+          hasLink: this.#home() !== null,
         },
         t,
       )}`;

@@ -59,8 +59,12 @@ export class ExplorerView extends PanelView {
   /** The result that was last scrolled into view. */
   #seen: Exploration | null = null;
 
-  constructor(host: PanelHost) {
+  readonly #home: () => URL | null;
+
+  /** `home` gives the site that opens links. */
+  constructor(host: PanelHost, home: () => URL | null) {
     super(host);
+    this.#home = home;
     this.root.classList.add('lab');
     adopt(this.root, labCss);
     adopt(this.root, css);
@@ -224,6 +228,7 @@ export class ExplorerView extends PanelView {
           play: () => this.emit('openScenario', { scenario, breaks: promise?.id ?? null, play: true }),
           open: () => this.emit('openScenario', { scenario, breaks: promise?.id ?? null, play: false }),
           take: (as) => this.emit('explorer', { do: 'take', as, scenario }),
+          hasLink: this.#home() !== null,
         },
         t,
       )}

@@ -5,7 +5,7 @@ import { ExplorerView, verdictOf } from './explorer.js';
 import { ExplorerJob, type ExplorerNews } from './explorer-job.js';
 
 export const mount: Mount = (context) => {
-  const view = new ExplorerView(context);
+  const view = new ExplorerView(context, () => context.store.state.home);
   const { update, handle } = jobPanel(context, {
     job: context.store.panels.job('explorer', () => new ExplorerJob()),
     view,

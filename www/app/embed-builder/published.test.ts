@@ -1,0 +1,200 @@
+// Random actions with Undo, Redo, Rewind and branches. Each write has a value of its own, so a value shows what has leaked.
+
+import { expect, test, vi } from 'vitest';
+import { Random } from '../../src/course/exercises/random.js';
+import { decodeLink } from '../../src/engine/formats/link.js';
+import { Cluster, STATUS } from '../../src/engine.js';
+import { COMMANDS } from '../../src/state/commands.js';
+import { addressOf as sandboxLink } from '../../src/state/sharing/addresses.js';
+import { embeddedLink, embedHtml, postUrl } from '../../src/state/sharing/embedding.js';
+import type { Store } from '../../src/state/store.js';
+import { openSandbox, play, reload, runOf, stepOf } from '../../testing/sandbox-store.js';
+import { seedsUpTo, sized } from '../../testing/sized.js';
+import { addressOf, type Choices, choicesFor, figureOf, withCaptions } from './choices.js';
+import { publish } from './published.js';
+import { FORMATS, snippet } from './snippets.js';
+
+const HOME = new URL('https://example.org/raft/');
+const MOVES = 30;
+const ALL_EVENTS = { kinds: ['acted' as const], limit: 1_000 };
+const VALUE = /secret\d+x/g;
+const LINK = /#v1:[\w-]+/g;
+
+vi.stubGlobal('location', HOME);
+
+const valuesIn = (text: string): string[] => [...new Set(text.match(VALUE))].sort();
+
+/** The values in a text and in each link that it has. */
+async function decode(text: string): Promise<string[]> {
+  const recordings = await Promise.all((text.match(LINK) ?? []).map((link) => decodeLink(link)));
+  return valuesIn([text, ...recordings].join());
+}
+
+/** The values that the events of a branch have up to a step. */
+const writtenUntil = (run: Cluster, step: number, branch = run.frame().header.branch): string[] =>
+  valuesIn(JSON.stringify(run.at(step, branch).lastEvents(ALL_EVENTS)));
+
+class User {
+  store: Store;
+  readonly #random: Random;
+  #writes = 0;
+
+  constructor(store: Store, random: Random) {
+    this.store = store;
+    this.#random = random;
+  }
+
+  get #branches() {
+    return this.store.workbench.branches.list(runOf(this.store));
+  }
+
+  /** The values of each branch of the menu. */
+  get menu(): { name: string; current: boolean; values: string[] }[] {
+    return this.#branches.map(({ id, name, current, headStep }) => ({
+      name,
+      current,
+      values: writtenUntil(runOf(this.store), headStep, id),
+    }));
+  }
+
+  write(): void {
+    const value = `secret${++this.#writes}x`;
+    COMMANDS.act(this.store, { type: 'clientWrite', client: `c${this.#writes}`, key: 'x', value });
+  }
+
+  /** Nothing may be left of this value. */
+  writeAndUndo(): void {
+    const before = this.menu;
+    this.write();
+    this.play();
+    COMMANDS.undo(this.store, undefined);
+    expect(this.menu).toEqual(before);
+  }
+
+  crashOrRestart(): void {
+    const { id, status } = this.#random.pick(runOf(this.store).frame().servers.slice(0, 2));
+    COMMANDS.act(this.store, { type: status === STATUS.crashed ? 'restart' : 'crash', server: id });
+  }
+
+  play(): void {
+    if (this.#random.chance(0.5)) play(this.store, this.#random.pick([5, 40, 100]));
+    else for (let steps = this.#random.between(1, 6); steps > 0; steps--) runOf(this.store).step();
+  }
+
+  undo(): void {
+    const before = this.menu;
+    COMMANDS.undo(this.store, undefined);
+    const others = before.filter(({ current }) => !current).map(({ name, values }) => ({ name, values }));
+    expect(this.menu.map(({ name, values }) => ({ name, values }))).toEqual(expect.arrayContaining(others));
+    expect(this.menu.length).toBeLessThanOrEqual(before.length);
+  }
+
+  redo(): void {
+    const count = this.menu.length;
+    COMMANDS.redo(this.store, undefined);
+    expect(this.menu.length - count).toBeOneOf([0, 1]);
+  }
+
+  rewind(): void {
+    const events = runOf(this.store).lastEvents(ALL_EVENTS);
+    if (events.length > 0) COMMANDS.rewind(this.store, this.#random.pick(events).step - 1);
+  }
+
+  switchBranch(): void {
+    COMMANDS.branch(this.store, this.#random.pick(this.#branches).id);
+  }
+
+  async reload(): Promise<void> {
+    const before = this.menu;
+    this.store = await reload(this.store);
+    expect(this.menu).toEqual(before);
+  }
+}
+
+const WEIGHTS = {
+  write: 6,
+  writeAndUndo: 2,
+  crashOrRestart: 1,
+  play: 5,
+  undo: 3,
+  redo: 2,
+  rewind: 2,
+  switchBranch: 2,
+  reload: 1,
+};
+const CHOICES = (Object.keys(WEIGHTS) as (keyof typeof WEIGHTS)[]).flatMap((name) =>
+  Array.from({ length: WEIGHTS[name] }, () => name),
+);
+
+/** Everything that the Embed page hands out: each kind of code, and the figure and the address in an HTML file. */
+async function publishedTexts(choices: Choices): Promise<string[]> {
+  const built = await figureOf(choices, '');
+  if (!built) throw new Error('There is no figure.');
+  const { figure, address } = await publish(choices, built, '');
+  const embedding = {
+    figure,
+    site: HOME.href,
+    title: '',
+    alt: '',
+    linkText: '',
+    poster: null,
+    recorded: null,
+    height: 400,
+  };
+  return [address, JSON.stringify(figure), ...FORMATS.map((format) => snippet(format, embedding))];
+}
+
+async function checkSandboxExports({ store, menu }: User): Promise<void> {
+  const run = runOf(store);
+  const listed = valuesIn(menu.flatMap(({ values }) => values).join());
+  expect(await decode(await sandboxLink(run, store, HOME))).toEqual(listed);
+  expect(await decode(run.save())).toEqual(listed);
+  const shown = menu.find(({ current }) => current)?.values;
+  expect(await decode(embedHtml(await embeddedLink(run), 'full', HOME))).toEqual(shown);
+
+  using copy = await Cluster.load(run.pack());
+  expect(copy.traceHash()).toBe(run.traceHash());
+  expect(
+    copy
+      .branches()
+      .map(({ id, name, current, headStep }) => ({ name, current, values: writtenUntil(copy, headStep, id) })),
+  ).toEqual(menu);
+}
+
+async function checkPost({ store }: User, random: Random): Promise<void> {
+  const run = runOf(store);
+  const shown = writtenUntil(run, stepOf(store));
+  const address = await postUrl(run, HOME);
+  expect(await decode(address)).toEqual(shown);
+  const { choices } = await withCaptions(choicesFor(new URL(address)), 'en');
+  expect(await decode(addressOf(choices, '') ?? '')).toEqual(shown);
+
+  // An address of an earlier release has all branches, and the steps after the one that was shown.
+  const { choices: old } = await withCaptions(
+    choicesFor({ search: '', hash: `${await run.link()}&captions=auto` }),
+    'en',
+  );
+  const uncaptioned = { ...old, annotations: { ...old.annotations, captions: [] }, options: {} };
+  for (const post of [choices, old, uncaptioned])
+    expect(await decode((await publishedTexts(post)).join(' '))).toEqual(shown);
+
+  const { captions } = choices.annotations;
+  if (captions.length < 2) return;
+  const end = random.between(2, captions.length);
+  const cut = await publishedTexts({ ...choices, options: { start: '1', end: String(end) } });
+  expect(await decode(cut.join(' '))).toEqual(writtenUntil(run, captions[end - 1]?.step ?? 0));
+}
+
+test.each(seedsUpTo(sized({ ci: 8, full: 60 })))(
+  'seed %i: what leaves the browser has only the values of the shown run, or of the branches in the menu',
+  async (seed) => {
+    const random = new Random(seed);
+    const user = new User(await openSandbox(seed), random);
+    for (let move = 1; move <= MOVES; move++) {
+      await user[random.pick(CHOICES)]();
+      await checkSandboxExports(user);
+    }
+    await checkPost(user, random);
+    user.store.dispose();
+  },
+);
