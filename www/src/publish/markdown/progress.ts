@@ -2,13 +2,26 @@ import type { RecordProgress } from '../../model/recorded/record.js';
 
 /** Each step is read from each server. With this many readings, a recording takes some seconds. */
 const LONG_RUN = 15_000;
+/** Drawing this many takes some seconds. */
+const MANY_PICTURES = 30;
+
+type Print = (line: string) => void;
 
 /** Words the progress of a long run, at its start and after each tenth. A short run gives no line. */
 export const progressLines =
-  (print: (line: string) => void, verb = 'recording') =>
+  (print: Print, verb = 'recording') =>
   ({ step, steps, servers }: RecordProgress): void => {
-    if (steps * servers < LONG_RUN) return;
-    const tenthsAt = (one: number) => Math.floor((10 * one) / steps);
-    if (tenthsAt(step) > tenthsAt(step - 1))
-      print(`${verb} ${steps.toLocaleString('en')} steps: ${10 * tenthsAt(step)}%`);
+    if (steps * servers >= LONG_RUN) printTenth(print, `${verb} ${steps.toLocaleString('en')} steps`, step, steps);
   };
+
+/** Words the progress of many pictures, after each tenth. */
+export const pictureProgressLines =
+  (print: Print) =>
+  (drawn: number, total: number): void => {
+    if (total >= MANY_PICTURES) printTenth(print, `drawing ${total.toLocaleString('en')} pictures`, drawn, total);
+  };
+
+function printTenth(print: Print, task: string, done: number, total: number): void {
+  const tenthsAt = (count: number) => Math.floor((10 * count) / total);
+  if (tenthsAt(done) > tenthsAt(done - 1)) print(`${task}: ${10 * tenthsAt(done)}%`);
+}

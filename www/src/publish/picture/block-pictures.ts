@@ -1,7 +1,7 @@
 // What the command `picture` draws of one block.
 
 import { type Appearance, attributesOf, type FileBlock } from '../bake/page/blocks.js';
-import { progressLines } from '../markdown/progress.js';
+import { pictureProgressLines, progressLines } from '../markdown/progress.js';
 import { recordElement } from '../markdown/recorder.js';
 import { type DrawOptions, describeProblem, drawPictures, type Pictures } from './picture-renderer.js';
 
@@ -16,7 +16,7 @@ export interface BlockPictures {
 
 /**
  * It throws if the block has a mistake or no such caption, or if it does not fit the width. `onProgress` gets some lines if the
- * run is long.
+ * run is long, or if there are many pictures.
  */
 export async function picturesOf(
   block: FileBlock,
@@ -26,7 +26,12 @@ export async function picturesOf(
   const { lang, theme } = request;
   const attributes = attributesOf(block, { lang, theme: theme === 'both' ? 'light' : theme });
   const recording = await recordElement(attributes, { allEvents: false, onProgress: progressLines(onProgress) });
-  const { pictures, warnings } = drawPictures({ attributes, recording }, request, progressLines(onProgress, 'drawing'));
+  const { pictures, warnings } = drawPictures(
+    { attributes, recording },
+    request,
+    progressLines(onProgress, 'drawing'),
+    pictureProgressLines(onProgress),
+  );
   return {
     id: attributes.id,
     pictures,

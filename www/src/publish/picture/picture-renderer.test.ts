@@ -1,7 +1,8 @@
 // A picture says only what happened, and says what it leaves out.
 
 import { textContent } from 'domutils';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { RecordedRun } from '../../model/recorded/recorded-run.js';
 import { fromTheRight, isRightToLeft } from '../../ui/graphics/direction.js';
 import { all, parseHtml } from '../bake/page/html.js';
 import { record } from '../markdown/recorder.js';
@@ -117,4 +118,25 @@ test('a long sequence prints its progress', { tags: 'full' }, async () => {
   const text = 'servers 9\nshow sequence\nelect S1\nwait 10s\n> End';
   await picturesOf({ file: 'a.raft', fence: 0, text }, {}, (line) => lines.push(line));
   expect(lines.join('\n')).toMatch(/^recording [\d,]+ steps: 0%.*drawing [\d,]+ steps: 90%/s);
+});
+
+test.each(['show ring logs caption', 'show rows caption', 'show ring diagram history', 'compare pre-vote'])(
+  'with "%s", all captions parse the recording as often as one does, and equal those that are drawn alone',
+  async (option) => {
+    const story = 'elect S1; > One; write x = 1; > Two; crash S1; elect S2; write x = 2; > Three';
+    const figure = await figureOf(`servers 3; ${option}; ${story}`);
+    const parse = vi.spyOn(RecordedRun, 'parse');
+    const { pictures } = drawPictures(figure, { caption: 'all' });
+    const parsed = parse.mock.calls.length;
+    expect(pictures).toEqual([1, 2, 3].flatMap((caption) => drawPictures(figure, { caption }).pictures));
+    expect(parse).toHaveBeenCalledTimes(4 * parsed);
+    parse.mockRestore();
+  },
+);
+
+test('many pictures print their progress', async () => {
+  const lines: string[] = [];
+  const text = `servers 1\nshow ring caption\n${'wait 1ms\n> Calm.\n'.repeat(30)}`;
+  await picturesOf({ file: 'a.raft', fence: 0, text }, { caption: 'all' }, (line) => lines.push(line));
+  expect([lines.length, lines[0], lines.at(-1)]).toEqual([10, 'drawing 30 pictures: 10%', 'drawing 30 pictures: 100%']);
 });

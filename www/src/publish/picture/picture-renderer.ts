@@ -32,7 +32,12 @@ export interface Pictures {
 }
 
 /** @throws {PictureError} If the figure has no such caption, or does not fit the width. */
-export function drawPictures(figure: RecordedFigure, options: DrawOptions, onProgress?: OnProgress): Pictures {
+export function drawPictures(
+  figure: RecordedFigure,
+  options: DrawOptions,
+  onProgress?: OnProgress,
+  onPicture?: (drawn: number, total: number) => void,
+): Pictures {
   const { caption: wanted, panels, width, theme = figure.attributes.theme } = options;
   const language = languageIn(figure.attributes.lang ?? '');
   const numbers = wanted === undefined && !panels ? [] : captionNumbers(figure);
@@ -42,11 +47,12 @@ export function drawPictures(figure: RecordedFigure, options: DrawOptions, onPro
   const inPanels = Boolean(panels) && chosen.length > 0;
   const captions = inPanels ? chosen.slice(0, MAX_PANELS) : chosen;
   const { layouts, warnings } = layoutsOf(figure, { captions, inPanels, language, onProgress });
-  const drawn = layouts.map((layout) => layout(width && Math.max(width, MIN_WIDTH)));
-  if (width !== undefined && drawn.some((picture) => picture.width > width))
-    throw new PictureError({ kind: 'tooNarrow', width, least: leastWidth(layouts) });
   const themes: Theme[] = theme === 'both' ? ['light', 'dark'] : [theme === 'dark' ? 'dark' : 'light'];
-  const pictures = drawn.flatMap((picture, i) => {
+  const pictures = layouts.flatMap((layout, i) => {
+    const picture = layout(width && Math.max(width, MIN_WIDTH));
+    if (width !== undefined && picture.width > width)
+      throw new PictureError({ kind: 'tooNarrow', width, least: leastWidth(layouts) });
+    onPicture?.(i + 1, layouts.length);
     const caption = inPanels ? undefined : captions[i];
     return themes.map((one) => ({ caption, theme: one, svg: documentOf(picture, language, one) }));
   });

@@ -11,7 +11,7 @@ import type { Language } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
 import { type Block, centred, padded } from '../poster/blocks.js';
 import { LIGHT, tokenOf } from '../poster/colours.js';
-import { type Still, stillOf } from '../poster/moment.js';
+import { type Still, stillOf, stillReader } from '../poster/moment.js';
 import { type OnProgress, sequenceReader, sequenceWarnings } from '../poster/sequence.js';
 import { svgOf } from '../poster/svg.js';
 import type { Scene } from '../poster/view.js';
@@ -82,28 +82,47 @@ export function layoutsOf(
   const attributes = inPanels ? { ...given, show: `${optionsOf(given).show} caption` } : given;
   const figure = optionsOf(attributes);
   const withSequence = sequenceReader(figure, onProgress);
-  const stills = (captions.length > 0 ? captions : [undefined]).map((caption) => {
-    const { still } = stillAt({ attributes, recording }, caption, language);
-    return { ...still, scenes: still.scenes.map((scene, run) => withSequence({ ...scene, isPanel: inPanels }, run)) };
+  const wanted = captions.length > 0 ? captions : [undefined];
+  const openReader = () =>
+    stillReader(runsIn(recording), restingAt(attributes, wanted[0]), attributes.highlight ?? '', language);
+  // Panels are drawn together, so each needs its own runs. Separate pictures share theirs, and are drawn one after another.
+  const shared = inPanels ? null : openReader();
+  const moments = wanted.map((caption) => {
+    const read = shared ?? openReader();
+    const still = read(caption);
+    const scenes = still.scenes.map((scene, run) => withSequence({ ...scene, isPanel: inPanels }, run));
+    return { still: { ...still, scenes }, show: () => void read(caption) };
   });
-  const scenes = stills.flatMap((still) => still.scenes);
-  const [{ run, t }] = scenes as [Scene];
+  const stills = moments.map(({ still }) => still);
+  const [{ run, t }] = (stills[0] as Still).scenes as [Scene];
   const title = showsTitle(figure) ? t.words(run.experiment.title) : '';
   // Before the first caption, a still has the title in its place.
   const withoutTitle = (still: Still) => ({ ...still, captions: still.captions.filter((text) => text !== title) });
   const painters = inPanels
     ? [(room = PANELS_WIDTH - 2 * MARGIN) => layOutPanels(stills, captions, figure, room)]
-    : stills.map((still) => (room?: number) => layOut(withoutTitle(still), figure, room));
+    : moments.map(({ still, show }) => (room?: number) => {
+        show();
+        return layOut(withoutTitle(still), figure, room);
+      });
+  function* shownScenes(): Generator<Scene> {
+    for (const { still, show } of moments) {
+      show();
+      yield* still.scenes;
+    }
+  }
   return {
     layouts: painters.map((paint) => (width) => withMargin((room) => withTitle(title, paint(room), room), width)),
-    warnings: [...viewWarnings(scenes, figure), ...sequenceWarnings(scenes)],
+    warnings: [...viewWarnings(shownScenes(), figure), ...sequenceWarnings(stills.flatMap(({ scenes }) => scenes))],
   };
 }
 
 export function stillAt({ attributes, recording }: RecordedFigure, caption: number | undefined, language: Language) {
-  const figure = optionsOf({ ...attributes, ...(caption !== undefined && { rest: String(caption) }) });
+  const figure = restingAt(attributes, caption);
   return { figure, still: stillOf(runsIn(recording), figure, attributes.highlight ?? '', language) };
 }
+
+const restingAt = (attributes: Attributes, caption: number | undefined): FigureOptions =>
+  optionsOf({ ...attributes, ...(caption !== undefined && { rest: String(caption) }) });
 
 function withMargin(draw: (room?: number) => Block, width?: number): Block {
   if (width === undefined) return padded(draw(), MARGIN, MARGIN);

@@ -62,17 +62,20 @@ function contentOf({ run, room }: Scene, figure: FigureOptions) {
 }
 
 /** Names each view that only a playing figure has, and what these scenes show in its place. */
-export function viewWarnings(scenes: Scene[], figure: FigureOptions): PictureProblem[] {
-  const contents = scenes.map((scene) => contentOf(scene, figure)).filter(({ isOther }) => isOther);
-  return viewsIn(figure.show)
-    .filter((view) => !DRAWN_VIEWS.includes(view))
-    .map((view) => {
-      const instead: Substitute[] = [];
-      if (contents.length > 0) instead.push('ring');
-      if (contents.some(({ hasLogs }) => hasLogs)) instead.push('logs');
-      if (view === 'history' && scenes.some((scene) => requestsOf(scene, true).length > 0)) instead.push('requests');
-      return { kind: 'viewNotDrawn', view, instead };
-    });
+export function viewWarnings(scenes: Iterable<Scene>, figure: FigureOptions): PictureProblem[] {
+  const undrawn = viewsIn(figure.show).filter((view) => !DRAWN_VIEWS.includes(view));
+  if (undrawn.length === 0) return [];
+  const contents = Array.from(scenes, (scene) => ({
+    ...contentOf(scene, figure),
+    hasRequests: undrawn.includes('history') && requestsOf(scene, true).length > 0,
+  }));
+  return undrawn.map((view) => {
+    const instead: Substitute[] = [];
+    if (contents.some(({ isOther }) => isOther)) instead.push('ring');
+    if (contents.some(({ isOther, hasLogs }) => isOther && hasLogs)) instead.push('logs');
+    if (view === 'history' && contents.some(({ hasRequests }) => hasRequests)) instead.push('requests');
+    return { kind: 'viewNotDrawn', view, instead };
+  });
 }
 
 /** What there is to draw. `side` has the logs and the facts that go with them. */
