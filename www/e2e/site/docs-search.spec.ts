@@ -48,6 +48,10 @@ test('three quarters of the questions have an answer among the first three resul
   expect(missed.length, missed.map(([query]) => query).join('\n')).toBeLessThanOrEqual(QUESTIONS.length / 4);
 });
 
+test.each(['subpath', 'subfolder', 'subdirectory'])('"%s" finds the page on hosting', (word) => {
+  expect(firstThree(word).join(' ')).toContain('hosting.html');
+});
+
 test('"crash" is no synonym of "offline"', { tags: 'quick' }, () => {
   expect(search('crash').filter(({ text, heading }) => !/crash/i.test(`${heading} ${text}`))).toEqual([]);
 });

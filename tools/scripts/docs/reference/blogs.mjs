@@ -9,6 +9,7 @@ const FILE = { name: 'failover.html', title: 'Failover', height: 460 };
 const WORDS = {
   en: {
     address: '**The site’s path.** ',
+    hugo: 'First get the figure’s file: open [the Embed page](embedding.md#publish-a-failover), and press **Download as one HTML file**. Below, replace `failover.html` with its name. The shortcode adds the path from `baseURL`, so the steps also work under a subpath.',
     frame: 'The iframe',
     aboutFrame: 'Most blogs take this code, as a paragraph of its own in the post.',
     pasteFrame: 'Paste [the iframe](#the-iframe).',
@@ -19,6 +20,7 @@ const WORDS = {
   },
   zh: {
     address: '**网站的子路径**：',
+    hugo: '先在[嵌入页面](embedding.md#publish-a-failover)把交互图下载为单个 HTML 文件，再把下文的 `failover.html` 换成它的文件名。短代码会自动加上 `baseURL` 中的路径，所以网站位于子路径时步骤相同。',
     frame: 'iframe 代码',
     aboutFrame: '多数博客都用这段代码，粘贴到文章中时要单独成段。',
     pasteFrame: '粘贴 [iframe 代码](#iframe-代码)。',
@@ -41,7 +43,14 @@ export async function blogsReference(language) {
   const blogs = Object.values(BLOGS);
   /** @param {(typeof blogs)[number]} blog */
   const stepsOf = (blog) =>
-    stepsFor(blog, FILE, { kind: 'folder', origin: blog.publish ? '' : 'https://example.org', path: '/blog/' });
+    // Hugo's shortcode adds the site's path, so its steps fit every site as they are.
+    stepsFor(
+      blog,
+      FILE,
+      blog === BLOGS.hugo
+        ? { kind: 'empty' }
+        : { kind: 'folder', origin: blog.publish ? '' : 'https://example.org', path: '/blog/' },
+    );
   // Most blogs end with the same code, which the page prints once.
   const frame = stepsOf(BLOGS.jekyll).at(-1)?.code;
   const sections = blogs.flatMap((blog) => {
@@ -51,7 +60,7 @@ export async function blogsReference(language) {
       const block = code ? `\n\n${note}${fenced(syntax, code)}` : '';
       return `${index + 1}. ${text[language]}${block}`.replace(/\n(?=.)/g, '\n   ');
     });
-    const about = (blog.publish ? words.address : '') + blog.aboutAddress[language];
+    const about = blog === BLOGS.hugo ? words.hugo : (blog.publish ? words.address : '') + blog.aboutAddress[language];
     return [`## ${blog.name[language]}`, about, ...steps];
   });
   const tried = blogs.flatMap(({ name, tried }) => (tried ? [[name[language], tried]] : []));
