@@ -17,8 +17,8 @@ runs:
         claim: { type: all, conditions: [{ type: leader, server: 5, term: 3 }, { type: voted, server: 3, candidate: 5 }, { type: voted, server: 4, candidate: 5 }, { type: log, server: 5, terms: [1, 3] }] }
         highlight: "votes S5#2 vote:S5>S3"
         main: logs
-        en: (b) S1 crashes. S5 wins term 3 with votes from S3 and S4, which never saw x = 2. It appends x = 3 at index 2, but is cut off before anyone gets a copy.
-        zh: (b) S1 宕机。S3、S4 没见过 x = 2，S5 靠它们的票赢得任期 3。它在索引 2 上追加了 x = 3，但还没复制出去就被隔离了。
+        en: (b) S1 crashes. S5 wins term 3 with votes from S3 and S4, which never saw x = 2. It appends x = 3 at index 2, but no other server gets a copy.
+        zh: (b) S1 宕机。S3、S4 没见过 x = 2，S5 靠它们的票赢得任期 3。它在索引 2 上追加了 x = 3，但没能复制到其他节点。
       - &c
         at: { line: s3-has-2-entries }
         rule: appendNew
@@ -39,8 +39,8 @@ runs:
         rule: commitOwnTerm
         claim: { type: all, conditions: [{ type: log, server: 1, terms: [1, 2, 4] }, { type: not, condition: { type: committed, server: 1, index: 2 } }] }
         highlight: "S1#2-3 S5#2 copies:S1#2"
-        en: So S1 does *not* commit x = 2. A leader counts copies only for entries of its own term. S1 now has one, x = 4, but is cut off before it can replicate it.
-        zh: 所以 S1 *不提交* x = 2。Leader 只对当前任期的条目按副本数提交。S1 现在有了这样一个条目 x = 4，但还没复制出去就被隔离了。
+        en: So S1 does *not* commit x = 2. A leader counts copies only for entries of its own term. S1 now has one, x = 4, but it reaches no other server.
+        zh: 所以 S1 *不提交* x = 2。Leader 只对当前任期的条目按副本数提交。S1 现在有了这样一个条目 x = 4，但没能复制到其他节点。
       - at: { line: timeout-s5, when: { type: leader, server: 5, term: 5 } }
         rule: winElection
         claim: { type: all, conditions: [{ type: status, server: 1, status: crashed }, { type: voted, server: 2, candidate: 5 }, { type: voted, server: 3, candidate: 5 }, { type: log, server: 5, terms: [1, 3] }] }
@@ -57,8 +57,8 @@ runs:
       - at: { line: end }
         claim: { type: all, conditions: [{ type: committed, server: 5, index: 3, term: 5 }, { type: committed, server: 5, index: 2, term: 3 }] }
         highlight: "#2-3 copies:#3"
-        en: S5 did not count copies of its old x = 3 either. It committed x = 5, an entry of its own term, and that committed everything before it. The paper's other ending, in which S1 does this first, is the lesson "Figure 8 (e)".
-        zh: S5 同样没有按副本数提交旧条目 x = 3。它提交的是当前任期的 x = 5，之前的条目随之提交。论文的另一种结局是 S1 抢先做到这一点，见“图 8 (e)”一课。
+        en: S5 did not count copies of its old x = 3 either. It committed x = 5, an entry of its own term, and that committed everything before it. The paper's other ending, in which S1 does this first, is the lesson "[Figure 8 (e)](figure-8-e.html)".
+        zh: S5 同样没有按副本数提交旧条目 x = 3。它提交的是当前任期的 x = 5，之前的条目随之提交。论文的另一种结局是 S1 抢先做到这一点，见“[图 8 (e)](figure-8-e.html)”一课。
     takeaway:
       en: Elections compare last terms, not numbers of copies, so an entry from an earlier term can be overwritten even on a majority. A leader counts copies only for entries of its own term, and committing one of those commits everything before it (§5.4.2, Figure 8).
       zh: 选举比较的是最后一个条目的任期，而不是副本数，所以旧任期的条目即使在多数派上也可能被覆盖。Leader 只按副本数提交当前任期的条目，之前的条目随之间接提交（§5.4.2，图 8）。

@@ -15,12 +15,13 @@ runs:
         rule: configuration
         claim: { type: config, server: 1, voters: [3, 4, 5], outgoing: [1, 2, 3] }
         highlight: "S1#4"
-        en: The goal, `C_new`, is S3, S4 and S5. S1 first appends `C_old,new`, a *joint* configuration of both sets, and uses it at once. Just then, a partition cuts off S4 and S5.
-        zh: 目标配置 `C_new` 是 S3、S4、S5。S1 先追加同时包含新旧两组节点的*联合*配置 `C_old,new`，并立即按它行事。恰在此时，S4、S5 被网络分区隔开。
+        en: The goal, `C_new`, is S3, S4 and S5. S1 first appends `C_old,new`, a *joint* configuration of both sets, and uses it at once.
+        zh: 目标配置 `C_new` 是 S3、S4、S5。S1 先追加同时包含新旧两组节点的*联合*配置 `C_old,new`，并立即按它行事。
       - at: { line: after-change-voters }
         predict:
-          en: S1, S2 and S3 will store the entry. That is every old server, and three of all five. Does the commit still need S4 or S5?
-          zh: S1、S2、S3 都将保存这个条目：旧节点全部到齐，在五个节点中也过半了。提交还需要 S4 或 S5 吗？
+          main: ring
+          en: A partition has cut off S4 and S5, so only S1, S2 and S3 will store the entry. That is every old server, and three of all five. Does the commit still need S4 or S5?
+          zh: S4、S5 已被网络分区隔开，只有 S1、S2、S3 会保存这个条目：旧节点全部到齐，在五个节点中也过半了。提交还需要 S4 或 S5 吗？
           options:
             - { en: "Yes, one of the two", zh: 需要，至少其中一个, correct: true }
             - { en: "No, three of five is a majority", zh: 不需要，五个中的三个是多数派 }
@@ -64,6 +65,7 @@ runs:
         rule: configuration
         claim: { type: config, server: 1, voters: [3, 4, 5], outgoing: [1, 2, 3] }
         highlight: "S1#4"
+        main: ring
         en: S1 appends the joint configuration `C_old,new` to move to S3, S4 and S5. This time the partition cuts off S2 and S3, and leaves S1 with the two new servers.
         zh: 为了变更到 S3、S4、S5，S1 追加了联合配置 `C_old,new`。这一次被分区隔开的是 S2 和 S3，S1 身边是两个新节点。
       - at: { line: after-change-voters }

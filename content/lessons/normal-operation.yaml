@@ -19,8 +19,8 @@ runs:
         rule: appendNew
         claim: { type: all, conditions: [{ type: durable, server: 2, index: 2 }, { type: log, server: 3, terms: [1] }, { type: message, kind: AppendEntriesReply, from: 2 }] }
         highlight: "S2#2 AppendEntriesReply:S2>S1"
-        en: S2 writes the entry to its disk and replies. The entry is drawn dashed because it is not final yet. The link to S3 is slow, so its copy is still on the way.
-        zh: S2 把条目写入磁盘，然后响应。条目画成虚线，表示还没有最终确定。通往 S3 的链路较慢，发给它的那份还在路上。
+        en: S2 writes the entry to its disk and replies. The entry is not final yet. The link to S3 is slow, so its copy is still on the way.
+        zh: S2 把条目写入磁盘，然后响应。此时条目还没有最终确定。通往 S3 的链路较慢，发给它的那份还在路上。
       - at: { line: s1-commits-2 }
         predict:
           en: S2's reply is about to arrive, but S3 does not have the entry. May S1 answer the client?
@@ -35,8 +35,8 @@ runs:
         claim: { type: all, conditions: [{ type: committed, server: 1, index: 2 }, { type: operation, client: a, outcome: ok }, { type: state, server: 1, key: x, value: "1" }, { type: log, server: 3, terms: [1] }] }
         highlight: "client:a S1#2 state copies:#2"
         main: logs
-        en: "Two of three servers store the entry, so S1 *commits* it: the entry is now permanent, and drawn solid. S1 *applies* it to its *state machine*, here a key-value table, and answers OK."
-        zh: 三个节点中已有两个保存了该条目，S1 于是*提交*它：条目从此不可撤销，画成实线。S1 把它*应用*到*状态机*（这里是一张键值表），并返回成功。
+        en: "Two of three servers store the entry, so S1 *commits* it: the entry is now permanent, and its dashed border turns solid. S1 *applies* it to its *state machine*, here a key-value table, and answers OK."
+        zh: 三个节点中已有两个保存了该条目，S1 于是*提交*它：条目从此不可撤销，边框由虚线变为实线。S1 把它*应用*到*状态机*（这里是一张键值表），并返回成功。
       - at: { when: { type: message, kind: AppendEntries, from: 1, to: 2 }, afterMs: 8 }
         claim: { type: all, conditions: [{ type: message, kind: AppendEntries, to: 2 }, { type: not, condition: { type: committed, server: 2, index: 2 } }] }
         highlight: "AppendEntries:S1>S2 commit"

@@ -36,7 +36,7 @@ const en = {
   debug: {
     link: 'Debug it',
     title: 'Stop at a line of Rust',
-    note: 'With Chrome’s developer tools open, press “Debug this”, then “Step out” (Shift+F11, or Cmd+Shift+; on a Mac).',
+    note: 'With Chrome’s developer tools open, press “Debug this”, then “Step out” (Shift+F11, or Cmd+Shift+; on a Mac). On a phone, or without those tools, press “Step through” in the Algorithm panel.',
     manual: 'How to debug',
     action: 'Open this run',
     paused: (/** @type {number} */ line) => `Paused at line ${line}`,
@@ -107,7 +107,7 @@ const zh = {
   debug: {
     link: '单步调试',
     title: '单步调试 Rust 源码',
-    note: '打开 Chrome 开发者工具，点击“调试此事件”，再点击“跳出”（Shift+F11，Mac 上为 Cmd+Shift+;）。',
+    note: '打开 Chrome 开发者工具，点击“调试此事件”，再点击“跳出”（Shift+F11，Mac 上为 Cmd+Shift+;）。在手机上或没有开发者工具时，可点击“算法”面板中的“逐行执行”。',
     manual: '如何调试（英文）',
     action: '打开这次运行',
     paused: (line) => `已在第 ${line} 行暂停`,

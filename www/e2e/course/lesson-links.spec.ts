@@ -22,3 +22,15 @@ test.each(['en', 'zh'] as const)('in %s, a step on CAP leads to asynchronous rep
   await page.locator('[aria-current="step"] a[href="async-primary.html"]').click();
   await expect.poll(() => page.url()).toBe(site.url + learnPath('async-primary', language));
 });
+
+test.each(['en', 'zh'] as const)(
+  'in %s, the last step of Figure 8 leads to the lesson on its other ending',
+  async (language) => {
+    const { page } = await site.visit(`${learnPath('figure-8', language)}#step=7`, { reducedMotion: 'reduce' });
+    await page
+      .locator('[aria-current="step"]')
+      .getByRole('link', { name: /8 \(e\)/ })
+      .click();
+    await expect.poll(() => page.url()).toBe(site.url + learnPath('figure-8-e', language));
+  },
+);

@@ -62,3 +62,23 @@ test("a lost majority says what etcd's flag does, and links its guide", async ()
     .poll(() => page.locator('.step p', { hasText: '--force-new-cluster' }).textContent())
     .toMatch(/replaces the membership.*discourages/);
 });
+
+test.for([
+  ['normal-operation.html#step=3', 'ring', /dashed/],
+  ['joint-consensus.html#step=2', 'logs', /partition/],
+  ['figure-8.html#step=4', 'logs', /cut off/],
+] as const)('%s shows the view %s, and does not speak of what only the other has', async ([path, view, unseen]) => {
+  const { page, figure } = await open(path);
+  await figure
+    .locator(view === 'ring' ? '[data-server="1"]' : '.log-cell')
+    .first()
+    .waitFor();
+  await expect.poll(() => page.locator('.step[aria-current="step"] > p').last().textContent()).not.toMatch(unseen);
+});
+
+test('the question about the joint configuration shows the partition that it names', async () => {
+  const { page, figure } = await open('joint-consensus.html#step=2');
+  await page.locator('.controls > .next').click();
+  await page.getByText('has cut off S4 and S5').waitFor();
+  await figure.locator('.island').first().waitFor();
+});

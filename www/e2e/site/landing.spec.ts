@@ -134,9 +134,11 @@ test('in Chinese, a section has the same address, and its pictures follow the th
 
 test('Open this run shows the refused vote in the Algorithm tab, and Edit this figure opens its text', async () => {
   const { page, problems } = await site.visit('#debug', { reducedMotion: 'reduce' });
+  await page.locator('#debug').getByText('press “Step through”').waitFor();
   await page.getByRole('link', { name: 'Open this run' }).click();
   const element = await ready(page, '#playground');
   await element.getByRole('tab', { name: 'Algorithm', selected: true }).waitFor();
+  await element.getByRole('button', { name: 'Step through' }).first().waitFor();
   await element.getByText('S3 receives RequestVote from S1').first().waitFor();
   await page.goBack();
   await expect.poll(() => topOf(page, '#debug')).toBe(0);
