@@ -55,6 +55,12 @@ export class Lesson {
     this.#state = { run: this.#run('main'), step: 0, phase: 'step', inStory: true };
   }
 
+  /** Whether a question is shown that has not been answered. */
+  get isAsking(): boolean {
+    const { run, step, phase } = this.#state;
+    return phase === 'predict' && asksAfter(run, step);
+  }
+
   /** Shows a place. What the lesson does not have is replaced by the nearest that it has. */
   open({ run: key, at }: Place): void {
     const run = this.#run(key);

@@ -20,7 +20,10 @@ function start(lesson: Lesson): void {
   const onClick = (selector: string, act: (data: DOMStringMap) => void) => {
     for (const button of all(selector, root)) button.addEventListener('click', () => act(button.dataset));
   };
-  onClick('.controls .next', () => lesson.next());
+  // The first click of a double click may open a question, which the second must not skip.
+  lesson.column.next.addEventListener('click', ({ detail }) => {
+    if (detail <= 1 || !lesson.isAsking) lesson.next();
+  });
   onClick('.controls .back', () => lesson.back());
   const answer = one<HTMLDetailsElement>('.short-answer');
   answer.addEventListener('toggle', () => reveal(answer.open ? answer : null));

@@ -3,6 +3,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { useSite } from '../support/harness.js';
+import { doubleClick } from '../support/pointing.js';
 import { problemsAtRest } from './readable-walk.js';
 
 const site = useSite();
@@ -57,6 +58,17 @@ test.for(['', 'zh/'])('the buttons of "%s" are in one row at 320 px', async (fol
   await page.tap(NEXT);
   await expect.poll(() => isAbove(page, '.controls > .sandbox', NEXT)).toBe(false);
 });
+
+test.for([PHONE, { width: 1366, height: 660 }])(
+  'at $width px, a double click on Next does not skip a question',
+  async (viewport) => {
+    const page = await open('first-election.html#step=3', viewport);
+    await doubleClick(page.locator(NEXT));
+    await page.getByRole('button', { name: 'Three', exact: true }).click();
+    await expect.poll(() => page.locator('.shown .options button:visible').allTextContents()).toContain('Three');
+    await expect.poll(() => page.url()).toContain('step=4');
+  },
+);
 
 test('a wrong answer leaves the chosen and the right option', async () => {
   const page = await open('first-election.html#step=3');
