@@ -189,6 +189,9 @@ test('zoom, pan and range by wheel, hand and keys; the plain wheel is left to th
     await page.mouse.up();
   };
   await changes(brush);
+  // With Shift, macOS reports the wheel as `deltaX`.
+  for (const delta of [{ deltaX: 100 }, { deltaY: 100 }])
+    await changes(() => canvas.dispatchEvent('wheel', { ...delta, shiftKey: true }), JSON.stringify(delta));
   const isLeftAlone = await canvas.evaluate((node) =>
     node.dispatchEvent(new WheelEvent('wheel', { deltaY: 200, bubbles: true, cancelable: true })),
   );

@@ -97,8 +97,10 @@ export class Gestures {
       this.#handlers.zoom(2 ** ((event.deltaY * unit) / WHEEL_DOUBLE), this.#point(event).x);
       return;
     }
-    const sideways = event.shiftKey ? event.deltaY : event.deltaX;
-    if (Math.abs(sideways) <= (event.shiftKey ? 0 : Math.abs(event.deltaY))) return;
+    const isHorizontal = Math.abs(event.deltaX) > Math.abs(event.deltaY);
+    if (!isHorizontal && !event.shiftKey) return;
+    // With Shift, macOS reports the wheel as `deltaX`, and other systems as `deltaY`.
+    const sideways = isHorizontal ? event.deltaX : event.deltaY;
     event.preventDefault();
     this.#handlers.pan(sideways * unit);
   };
