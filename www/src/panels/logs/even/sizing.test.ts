@@ -34,6 +34,13 @@ test.each([
   expect(sizerWith(label).fit(room)).toEqual({ columns, lineCount });
 });
 
+test('a label stays on one line for as long as all entries fit', () => {
+  const sizer = sizerWith('fruit=ripe');
+  const linesWith = (entries: number) => wrap('fruit=ripe', 1, 2, LAPTOP.widthPx / sizer.fit(LAPTOP, entries).columns);
+  expect(linesWith(2)).toEqual(['fruit=ripe']);
+  expect(linesWith(7)).toEqual(['fruit', '=ripe']);
+});
+
 test.each([40, 500])('a command of %i characters gets the widest column', (length) => {
   const sizer = sizerWith(`x=${'a'.repeat(length)}`);
   expect(sizer.fit(LAPTOP).columns).toBe(4);

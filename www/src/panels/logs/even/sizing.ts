@@ -54,12 +54,17 @@ export class ColumnSizer {
     for (const index of this.#needs.keys()) if (Math.abs(newest - index) > reach) this.#needs.delete(index);
   }
 
-  fit({ widthPx, hasSpareHeight }: Room): Size {
+  /** `entries` is the number of indexes in all logs. */
+  fit({ widthPx, hasSpareHeight }: Room, entries = Infinity): Size {
     const needs = [...this.#needs.values()];
     if (!hasSpareHeight) this.#hasNeededTwoLines ||= needs.some((need) => need[1] > widestPx(widthPx));
     const lineCount = hasSpareHeight || this.#hasNeededTwoLines ? 2 : 1;
-    const columnPx = needs.reduce((most, need) => Math.max(most, Math.ceil(need[lineCount])), MIN_COLUMN_PX);
-    return { columns: Math.max(fewestColumns(widthPx), Math.floor(widthPx / columnPx)), lineCount };
+    const columnsFor = (lines: LineCount): number =>
+      Math.floor(widthPx / needs.reduce((most, need) => Math.max(most, Math.ceil(need[lines])), MIN_COLUMN_PX));
+    // No label is broken for the sake of columns that would stay empty.
+    const unbroken = columnsFor(1);
+    const columns = unbroken >= Math.max(entries, fewestColumns(widthPx)) ? unbroken : columnsFor(lineCount);
+    return { columns: Math.max(fewestColumns(widthPx), columns), lineCount };
   }
 }
 
