@@ -29,3 +29,11 @@ test.each([
 ])('a change of the voters to %j says who joins and who leaves', async (voters, sentence) => {
   expect(await narrated('servers 4\nelect S1\nremove S4', { type: 'changeMembership', voters })).toContain(sentence);
 });
+
+test.each([
+  ['write x = ""', 'Read x: "".'],
+  ['write y = 1', 'Read x: no value.'],
+])('after %s, a read tells an empty value from a missing one', async (write, sentence) => {
+  const read = { type: 'clientRead', client: 'B', key: 'x', server: 1 } as const;
+  expect(await narrated(`servers 3\nelect S1\n${write}`, read)).toContain(sentence);
+});

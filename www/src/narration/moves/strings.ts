@@ -84,7 +84,7 @@ export const en = {
   replace: (leaving: string, joining: string) => `You asked to replace ${leaving} with ${joining}.`,
   write: (entry: string, answer: Answer) => `Write ${entry}: ${ANSWERS[answer]}.`,
   read: (key: string, answer: Answer) => `Read ${key}: ${ANSWERS[answer]}.`,
-  readValue: (key: string, value: string | null) => `Read ${key}: ${value || 'no value'}.`,
+  readValue: (key: string, value: string | null) => `Read ${key}: ${value ?? 'no value'}.`,
   /** A request that is neither a plain write nor a read. */
   command: ({ kind, key, value, expected }: Call): string => {
     if (kind === 'cas') return `set ${key} to ${value} if it is ${expected ?? 'unset'}`;
@@ -292,7 +292,7 @@ export const zh: typeof en = {
   replace: (leaving, joining) => z`你请求用 ${joining} 替换 ${leaving}。`,
   write: (entry, answer) => z`写入 ${entry}：${ANSWERS_ZH[answer]}。`,
   read: (key, answer) => z`读取 ${key}：${ANSWERS_ZH[answer]}。`,
-  readValue: (key, value) => z`读取 ${key}：${value === null ? '不存在' : value || '空值'}。`,
+  readValue: (key, value) => z`读取 ${key}：${value ?? '不存在'}。`,
   command: ({ kind, key, value, expected }) => {
     if (kind === 'cas') return z`若 ${key} ${expected === null ? '不存在' : z`为 ${expected}`} 则设为 ${value ?? ''}`;
     return kind === 'append' ? z`向 ${key} 追加 ${value ?? ''}` : kind === 'delete' ? z`删除 ${key}` : 'sync';
@@ -301,7 +301,7 @@ export const zh: typeof en = {
   mismatch: (key, expected) => (expected === null ? z`${key} 当时已经有值。` : z`${key} 当时的值不是 ${expected}。`),
   writeToBoth: '向两个 Leader 写入。',
   readFromBoth: (key) => z`从两个 Leader 读取 ${key}。`,
-  unset: '空值',
+  unset: '“不存在”',
   nothingChanged: '没有任何变化。',
   refusal: (reason) => REFUSALS_ZH[refusalKey(reason)],
 

@@ -1,5 +1,6 @@
 // The sentences that only a post has. Its reader sees terms and entries in the figure, so they name them. No figure loads this file.
 
+import { EMPTY_VALUE } from '../../model/clients/empty-value.js';
 import type { LostElectionCause, Reply } from '../../model/milestones/index.js';
 import type { Tally } from '../../model/reach/connectivity.js';
 import { isRefusal } from '../../narration/moves/strings.js';
@@ -223,7 +224,7 @@ const en = {
   answered(what: Requests, answer: Reply['answer'], value: string | null) {
     const { count } = what;
     if (what.kind === 'read' && answer === 'confirmed')
-      return `${requests(what)} ${by(count, 'returns', 'return')} ${value || 'no value'}.`;
+      return `${requests(what)} ${by(count, 'returns', 'return')} ${value === null ? 'no value' : value || EMPTY_VALUE}.`;
     const outcomes = {
       confirmed: by(count, 'is confirmed', 'are confirmed'),
       refused: by(count, 'is refused', 'are refused'),
@@ -401,7 +402,7 @@ const zh: PostWords = {
   answered(what, answer, value) {
     const each = what.count > 1 ? '都' : '';
     if (what.kind === 'read' && answer === 'confirmed')
-      return z`${requestsZh(what)}${each}返回 ${value === null ? '“不存在”' : value || '空值'}。`;
+      return z`${requestsZh(what)}${each}返回 ${value === null ? '“不存在”' : value || EMPTY_VALUE}。`;
     const outcomes = {
       confirmed: '已确认',
       refused: '被拒绝',
