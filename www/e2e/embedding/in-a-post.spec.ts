@@ -2,6 +2,7 @@
 
 import type { Locator } from 'playwright-core';
 import { expect, test } from 'vitest';
+import type { RaftPlayground } from '../../src/raft-playground.js';
 import { drawn, isInView, ready } from '../support/element.js';
 import { useBlog } from '../support/foreign.js';
 import { useSite } from '../support/harness.js';
@@ -85,13 +86,30 @@ test.each([
     .toBe(true);
 });
 
-test.for(['.stage', '.sentence', '.logs'])('a swipe over %s scrolls the post', async (part, { skip }) => {
-  skip(site.browser.browserType().name() !== 'chromium', 'only Chromium can be sent a swipe');
+test.for(['.stage', '[data-server="1"]', '.sentence', '.logs'])(
+  'a swipe over %s scrolls the post',
+  async (part, { skip }) => {
+    skip(site.browser.browserType().name() !== 'chromium', 'only Chromium can be sent a swipe');
+    const element = await open(PHONE_COLUMN, FREE_PLAY);
+    await drawn(element.page());
+    await swipeOver(element.locator(part));
+    await expect.poll(() => element.page().evaluate(() => scrollY)).toBeGreaterThan(0);
+    await expect.poll(() => element.locator('.workspace').evaluate((node) => node.scrollTop)).toBe(0);
+  },
+);
+
+test('on a small phone, a swipe still scrolls the post after Add server', { tags: 'chromium' }, async () => {
   const element = await open(PHONE_COLUMN, FREE_PLAY);
-  await drawn(element.page());
-  await swipeOver(element.locator(part));
-  await expect.poll(() => element.page().evaluate(() => scrollY)).toBeGreaterThan(0);
-  await expect.poll(() => element.locator('.workspace').evaluate((node) => node.scrollTop)).toBe(0);
+  const page = element.page();
+  await page.setViewportSize({ width: 360, height: 620 });
+  await page.addStyleTag({ content: 'body { max-width: 328px !important }' });
+  await element.evaluate((node: RaftPlayground) => void node.cluster?.advance(600));
+  await element.locator('[data-do="addServer"]').click();
+  await expect.poll(() => isInView(element.locator('.logs tbody tr').nth(5))).toBe(true);
+  await drawn(page);
+  await swipeOver(element.locator('.sentence'));
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+  await expect.poll(() => scrollers(element)).toEqual([]);
 });
 
 test.each([680, PHONE_COLUMN])('at %i px, a tab opens its panel, and an action closes it', async (width) => {

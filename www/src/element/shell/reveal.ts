@@ -3,8 +3,10 @@ import { dispatch } from '../../ui/view.js';
 
 /** So much of a tab's panel counts as in view, in pixels. */
 const ENOUGH = 240;
-/** The logs may reach a little way behind the tabs, since they end with padding. */
-const ABOVE_TABS = '0px 0px -30px';
+/** A margin that leaves out what lies behind the tabs while they stick to the lower edge. */
+const ABOVE_TABS = '0px 0px -40px';
+/** The logs are measured again whenever a further 2% of them is hidden or shown, which is less than a row. */
+const LOGS_THRESHOLDS = Array.from({ length: 51 }, (_, i) => i / 50);
 
 /**
  * In one column, the tabs lie below the logs. This scrolls the Sandbox to each tab that the user opens, and back to the
@@ -20,15 +22,19 @@ export function revealOpenedTabs(container: HTMLElement): void {
     isTabInView = entries.at(-1)?.isIntersecting ?? true;
     strip.classList.toggle('is-closed', !isTabInView);
   };
-  // The margin leaves out what lies behind the tabs while they stick to the lower edge.
-  new IntersectionObserver(onChange, { root: workspace, rootMargin: '0px 0px -40px' }).observe(panels);
+  new IntersectionObserver(onChange, { root: workspace, rootMargin: ABOVE_TABS }).observe(panels);
   // Inside another page, the user can scroll the column only after something in it was revealed, and until it is back at the top.
   workspace.addEventListener('scroll', () => workspace.classList.toggle('is-scrolled', workspace.scrollTop > 0));
-  // It can also be scrolled while the logs do not fit.
+  // It can also be scrolled while a server's log is behind the tabs. The lines below the logs do not count.
   const logs = container.querySelector('.logs');
-  const onLogs = (entries: IntersectionObserverEntry[]): void =>
-    void workspace.classList.toggle('cuts-logs', (entries.at(-1)?.intersectionRatio ?? 1) < 1);
-  if (logs) new IntersectionObserver(onLogs, { root: workspace, rootMargin: ABOVE_TABS, threshold: 1 }).observe(logs);
+  const onLogs = (): void => {
+    const bottom = logs?.querySelector('table')?.getBoundingClientRect().bottom ?? -Infinity;
+    workspace.classList.toggle('cuts-logs', bottom > strip.getBoundingClientRect().top + 1);
+  };
+  if (logs)
+    new IntersectionObserver(onLogs, { root: workspace, rootMargin: ABOVE_TABS, threshold: LOGS_THRESHOLDS }).observe(
+      logs,
+    );
   container.addEventListener(COMMAND_EVENT, (event) => {
     const isAction = (event.target as Element).closest('.tools, [data-shows-cluster]') !== null;
     if (isAction && isTabInView && workspace.scrollTop > stage.clientHeight / 2) workspace.scrollTop = 0;

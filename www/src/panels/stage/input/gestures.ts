@@ -12,6 +12,8 @@ export interface GestureHost {
   picking(): boolean;
   /** If true, a touch always draws, so the page cannot be scrolled from the stage. */
   takesTouch?: boolean;
+  /** Whether a vertical swipe that begins at a server scrolls the page. A drag to another server must then begin sideways. */
+  scrollsFromServers(): boolean;
   parted(group: number[]): void;
   joined(from: number, to: number): void;
 }
@@ -48,7 +50,7 @@ export class Gestures {
     this.#from = server ? Number(server.dataset.server) : null;
     this.#points = [this.#point(event)];
     this.#pointer = event.pointerId;
-    preventFling(event, 'any');
+    preventFling(event, server && this.#host.scrollsFromServers() ? 'horizontal' : 'any');
     this.#root.addEventListener('pointermove', this.#onMove);
     this.#root.addEventListener('pointerup', this.#onUp);
     this.#root.addEventListener('pointercancel', this.#onUp);

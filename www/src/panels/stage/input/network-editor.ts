@@ -25,6 +25,8 @@ interface Options {
   hasLinkEditor: boolean;
   /** The ring's name for screen readers says how to edit the network. */
   namesGestures: boolean;
+  /** There is no other page around the ring, which a swipe from a server would have to scroll. */
+  ownsPage(): boolean;
   /** A partition gets a Heal button. */
   offersHeal: boolean;
 }
@@ -46,6 +48,7 @@ export class NetworkEditor {
       geometry,
       isOffered: () => this.#state?.hasGestures === true,
       picking: () => this.#state?.picked != null,
+      scrollsFromServers: () => this.#scrollsFromServers,
       takesTouch: partitions !== undefined,
       parted: (group) => this.#partition(group),
       joined: (a, b) =>
@@ -70,6 +73,7 @@ export class NetworkEditor {
     svg.classList.toggle('picking', picked !== null);
     svg.classList.toggle('drawable', hasGestures);
     root.classList.toggle('is-picking', picked !== null);
+    root.classList.toggle('scrolls-from-servers', this.#scrollsFromServers);
     root.classList.toggle('has-gestures', hasGestures);
     if (hasGestures && namesGestures) svg.ariaLabel ??= t.ringLabel;
     this.#heal.hidden = !geometry().label || !hasGestures || !offersHeal;
@@ -94,6 +98,10 @@ export class NetworkEditor {
     const group = new Set(this.#state?.picked);
     if (!group.delete(server)) group.add(server);
     dispatch(this.#ring.root, 'pick', sorted(group));
+  }
+
+  get #scrollsFromServers(): boolean {
+    return !this.#options.partitions && !this.#options.ownsPage();
   }
 
   #partition(group: number[]): void {
