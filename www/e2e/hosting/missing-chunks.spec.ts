@@ -36,6 +36,29 @@ test.for([
   await expect.poll(() => page.getByText(message).first().isVisible()).toBe(true);
 });
 
+test.for([
+  ['the site', 1366, 660],
+  ['a post', 390, 664],
+] as const)(
+  'in %s, a panel whose download has failed offers Try again, until it has loaded',
+  async ([place, width, height]) => {
+    const page =
+      place === 'a post'
+        ? await openWithout(/nothing-is-missing/, '<raft-playground controls="full" servers="3"></raft-playground>')
+        : (await site.visit('#servers=3', { alone: true, reducedMotion: 'reduce' })).page;
+    await page.setViewportSize({ width, height });
+    await page.locator('.inspector').first().waitFor({ state: 'attached' });
+    await page.route(/assets\//, (route) => route.abort());
+    await page.getByRole('tab', { name: 'Rules' }).click();
+    const notice = page.locator('raft-playground .notice');
+    await expect.poll(() => notice.innerText()).toMatch(/^A part of this page could not be loaded\.\s*Try again$/);
+    await page.unroute(/assets\//);
+    await notice.getByRole('button', { name: 'Try again' }).click();
+    await page.locator('.panel.rules input').first().waitFor();
+    await expect.poll(() => notice.textContent()).toBe('');
+  },
+);
+
 test('if the script itself cannot start, the style sheet says so after a while', async () => {
   const page = await openWithout(/assets\//, figure());
   const { before, after, text } = await page.locator('raft-playground').evaluate((element) => {

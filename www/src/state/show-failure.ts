@@ -32,3 +32,17 @@ function translate(store: Store, error: unknown, field: 'notice' | 'fatal'): voi
     if (t !== words && store.state[field] === shown) store.set({ [field]: { ...shown, text: errorText(error, t) } });
   });
 }
+
+/** Says that a download has failed, with a button that calls `retry`. */
+export function offerRetry(store: Store, retry: () => void): void {
+  const retryOnce = () => {
+    store.say('');
+    retry();
+  };
+  store.set({ notice: { text: store.t.partNotLoaded, problem: true, retry: retryOnce } });
+}
+
+/** Removes that notice, once the download has succeeded. */
+export function withdrawRetry(store: Store): void {
+  if (untracked(() => store.state.notice.retry)) store.say('');
+}

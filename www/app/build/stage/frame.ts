@@ -7,6 +7,7 @@ import type { PanelName } from '../../../src/element/shell/registry.js';
 import { languageIn, type Strings } from '../../../src/i18n/index.js';
 import type { UiState } from '../../../src/state/ui-state.js';
 import { actionIcon } from '../../../src/ui/action-icons.js';
+import { noticeContent } from '../../../src/ui/notice.js';
 import { isComposing } from '../../../src/util/key-event.js';
 import type { Shown, StageSession, View } from './session.js';
 import { WORDS } from './strings.js';
@@ -48,7 +49,7 @@ export function frame(props: Props, session: StageSession): TemplateResult {
         <div class="stage" data-slot="stage" ?hidden=${!visible.has('stage')}></div>
         <div class="panels">${tabs(props, session)}${VIEWS.map(panel)}</div>
         <div class="dock">
-          <p class="notice ${state.notice.problem ? 'problem' : ''}" role="status">${state.notice.text}</p>
+          <p class="notice ${state.notice.problem ? 'problem' : ''}" role="status">${noticeContent(state, t)}</p>
           <div class="call" data-slot="status"></div>
           <div class="transport" data-slot="transport"></div>
         </div>

@@ -4,6 +4,7 @@ import { type FigureOptions, viewsIn } from '../../model/figure/figure.js';
 import type { MainView } from '../../model/lessons/main-view.js';
 import { isLoadFailure } from '../../state/failure.js';
 import type { UiState } from '../../state/ui-state.js';
+import { noticeContent } from '../../ui/notice.js';
 import type { FrameProps } from '../shell/look.js';
 import type { PanelName } from '../shell/registry.js';
 
@@ -54,7 +55,7 @@ export function figureFrame(
         <div id="figure-caption" class="captions-slot" data-slot="caption" ?hidden=${!viewsIn(figure.show).includes('caption')}></div>
         <div data-slot="moves" ?hidden=${!props.visible.has('moves')}></div>
         <div class="dock">
-          <p class="notice ${state.notice.problem ? 'problem' : ''}" aria-live=${state.isUsed || state.notice.problem ? 'polite' : 'off'}>${hasRun ? state.notice.text : ''}</p>
+          <p class="notice ${state.notice.problem ? 'problem' : ''}" aria-live=${state.isUsed || state.notice.problem ? 'polite' : 'off'}>${hasRun ? noticeContent(state, t) : ''}</p>
           ${banner(state, t)}
           <div part="toolbar" data-slot="controls" ?hidden=${!figure.controls}></div>
         </div>

@@ -1,6 +1,8 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
 import { ROLE, STATUS } from '../../engine/frame.js';
-import type { Write } from '../../model/clients/next-write.js';
+import { EMPTY_VALUE } from '../../model/clients/empty-value.js';
+import type { TypedWrite, Write } from '../../model/clients/next-write.js';
 import { type Action, type Frame, isSpare, type OperationView } from '../../model/index.js';
 import { View, type ViewHost } from '../../ui/view.js';
 
@@ -22,8 +24,10 @@ export interface ClientState {
   known: readonly string[];
   /** What was asked last by hand, with its answer if there is one; null after going back to before. */
   last: OperationView | null;
-  /** The key and value of the form, until the user types others. */
+  /** The key and value that a request gets. */
   next: Write;
+  /** The text of the fields that the user has typed into. The others show `next`. */
+  typed: TypedWrite;
   /** The server that "Leader" stands for. With 0, the engine chooses. */
   leader: number;
   /** Who sends a request of the toolbar in place of the default client. */
@@ -62,9 +66,9 @@ export class ClientView extends View {
           <datalist id="${id}-names">${names.map((name) => html`<option value=${name}></option>`)}</datalist>
           ${this.#select('operation', words.operation, OPERATIONS, operation, words.operations, words.operationHint)}
           ${operation === 'get' ? this.#select('mode', words.mode, MODES, this.#mode, words.modes, words.modeHint[this.#mode]) : nothing}
-          ${operation === 'sync' || operation === 'retry' ? nothing : this.#field('key', t.key, state.next.key, true)}
+          ${operation === 'sync' || operation === 'retry' ? nothing : this.#field('key', t.key, live(state.typed.key ?? state.next.key), true)}
           ${operation === 'cas' ? this.#field('expected', words.expected, '', false, words.expectedHint) : nothing}
-          ${operation === 'put' || operation === 'append' || operation === 'cas' ? this.#field('value', t.value, state.next.value, false) : nothing}
+          ${operation === 'put' || operation === 'append' || operation === 'cas' ? this.#field('value', t.value, live(state.typed.value ?? state.next.value), false) : nothing}
           <label><span>${words.server}</span>
             <select name="server" @change=${this.#onServer}>
               <option value="0" .selected=${this.#server === 0}>${words.anyServer}</option>
@@ -90,15 +94,24 @@ export class ClientView extends View {
       <select name=${name} @change=${this.#onChoice}>${values.map((value) => html`<option value=${value} .selected=${value === chosen}>${words[value]}</option>`)}</select></label>`;
   }
 
-  #field(name: string, label: string, value: string, required: boolean, hint = label): TemplateResult {
+  #field(
+    name: string,
+    label: string,
+    value: string | ReturnType<typeof live>,
+    required: boolean,
+    hint = label,
+  ): TemplateResult {
     return html`<label title=${hint}><span>${label}</span>
-      <input id="${this.id}-${name}" name=${name} value=${value} autocomplete="off" spellcheck="false" ?required=${required} /></label>`;
+      <input id="${this.id}-${name}" name=${name} .value=${value} autocomplete="off" spellcheck="false" ?required=${required} /></label>`;
   }
 
   #answer(op: OperationView): TemplateResult {
     const words = this.t.form;
     const outcome = op.outcome ?? 'pending';
-    const read = op.kind === 'get' && op.outcome === 'ok' ? `${op.key} = ${op.value ?? UNSET}` : words.answer[outcome];
+    const read =
+      op.kind === 'get' && op.outcome === 'ok'
+        ? `${op.key} = ${op.value === '' ? EMPTY_VALUE : (op.value ?? UNSET)}`
+        : words.answer[outcome];
     const swapped = op.kind === 'cas' && op.matched !== null ? (op.matched ? ' ✓' : ' ✗') : '';
     return html`<span class="quiet">${op.client} · ${words.operations[op.kind]} ${op.key}:</span> <b class=${outcome}>${read}${swapped}</b>`;
   }
@@ -128,11 +141,6 @@ export class ClientView extends View {
     return this.#server || (operation === 'get' && this.#mode === 'follower' ? 0 : (this.#state?.leader ?? 0));
   }
 
-  /** The write that the form shows, if it shows one. */
-  get typedWrite(): Write | undefined {
-    return this.#operation === 'put' ? { key: this.#text('key'), value: this.#text('value') } : undefined;
-  }
-
   /** Shows a message beside the first field that cannot be sent. The form must be open. */
   isValid(): boolean {
     const { empty, tooLong } = this.t.form;
@@ -144,19 +152,9 @@ export class ClientView extends View {
     });
   }
 
-  /** Sends a write to the form's server. */
-  write(write: Write): void {
-    this.emit('act', { ...this.#action('put', this.#sender('put')), ...write });
-  }
-
-  /** Sends the form's request, or the same with another operation. A typed number is then increased, so that each write differs. */
+  /** Sends the form's request, or the same with another operation. */
   send(operation = this.#operation, client = this.#sender(operation)): void {
-    this.emit('act', this.#action(operation, client));
-    if (operation === 'get') return;
-    const input = this.root.querySelector<HTMLInputElement>('input[name="value"]');
-    const next = Number(input?.value);
-    if (input && input.value !== input.defaultValue && input.value.trim() !== '' && Number.isSafeInteger(next))
-      input.value = String(next + 1);
+    if (this.#state) this.emit('act', this.#action(operation, client, this.#state.next));
   }
 
   #text(name: string): string {
@@ -174,9 +172,7 @@ export class ClientView extends View {
     return isAnonymous && client === DEFAULT_CLIENT && this.#state ? this.#state.sender(operation, client) : client;
   }
 
-  #action(operation: Operation, client: string): Action {
-    const key = this.#text('key') || 'x';
-    const value = this.#text('value');
+  #action(operation: Operation, client: string, { key, value }: Write): Action {
     const server = this.target(operation);
     const at = server > 0 ? { server } : {};
     switch (operation) {
