@@ -6,6 +6,9 @@ const DAY_MS = 24 * HOUR_MS;
 
 const JUST_NOW: Record<Language, string> = { en: 'just now', zh: '刚刚' };
 
+/** Whether a stored value is a time that `Date` can represent. */
+export const isTime = (at: unknown): at is number => typeof at === 'number' && !Number.isNaN(new Date(at).getTime());
+
 /** How long ago something was stored, such as "5 minutes ago" or "yesterday". Days are those of the user's calendar. */
 export function describeAge(at: number, language: Language, now: number = Date.now()): string {
   const format = new Intl.RelativeTimeFormat(language, { numeric: 'auto' });

@@ -4,7 +4,9 @@
 const KEYS = {
   lessons: 'raft-playground:finished-lessons',
   challenges: 'raft-playground:solved-challenges',
-  /** The challenges that were solved after a look at their solution. */
+  /** The challenges whose hints or solution the user has seen. */
+  revealedChallenges: 'raft-playground:revealed-challenges',
+  /** The challenges that were solved after that. */
   helpedChallenges: 'raft-playground:helped-challenges',
   /** The stages of Build that the user's own code has passed. */
   stages: 'raft-playground:passed-stages',

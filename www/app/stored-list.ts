@@ -2,66 +2,94 @@
 // before the page can be left. This is stored data: see docs/reference/compatibility.md.
 
 import { randomId } from '../src/util/random-id.js';
-
-export const MAX_ITEMS = 20;
-export const MAX_AGE_MS = 30 * 24 * 3_600_000;
+import { isTime } from './age.js';
 
 export interface ListFormat<T> {
   prefix: string;
   version?: number;
-  /** Of all records, in characters. */
-  maxLength?: number;
+  /**
+   * The most characters that all records may have together. It leaves the rest of the quota to the user's progress and code.
+   * A full list refuses new work, and deletes nothing.
+   */
+  maxLength: number;
   /** Checks what a record holds. It may throw. */
   isValid(work: T): boolean;
-  isSame(a: T, b: T): boolean;
+  /** Items with equal identities hold the same work. */
+  identityOf(work: T): string;
 }
 
 /** `at` is the time of the last change, and `record` the stored JSON. */
 export type Stored<T> = T & { key: string; at: number; record: string };
 
+/** Puts deleted records back. */
+export type Restore = () => void;
+
+type PutResult<T> =
+  | { outcome: 'stored'; item: Stored<T> }
+  /** Another item already held the same work, and is now the newest. */
+  | { outcome: 'merged' }
+  | { outcome: 'refused' };
+
+/** A record as it was last read. `parsed` is `null` if it is damaged. */
+interface ReadRecord<T> {
+  record: string;
+  parsed: { item: Stored<T>; identity: string } | null;
+}
+
 export class StoredList<T> {
   /** Newest first, as of the last `refresh`. */
   items: Stored<T>[] = [];
-  /** The keys of records that cannot be read. They stay until the list is cleared. */
+  /** The keys of records that cannot be read. They stay until the user deletes them. */
   damaged: string[] = [];
   readonly #format: ListFormat<T>;
+  /** By key. Every keystroke refreshes the list, so only changed records are parsed again. */
+  #read = new Map<string, ReadRecord<T>>();
+  #byIdentity = new Map<string, Stored<T>>();
 
   constructor(format: ListFormat<T>) {
     this.#format = format;
   }
 
-  /** Reads the items. Deletes those that are duplicates, too old or too many. */
+  /** Reads the items. Of several that hold the same work, only the newest stays. */
   refresh(): Stored<T>[] {
-    const all = this.#records().map(([key, record]) => this.#parse(key, record) ?? key);
-    this.damaged = all.filter((one) => typeof one === 'string');
-    this.items = [];
-    for (const item of all.filter((one): one is Stored<T> => typeof one !== 'string').sort((a, b) => b.at - a.at)) {
-      if (this.#sameAs(item) || this.items.length === MAX_ITEMS || Date.now() - item.at > MAX_AGE_MS)
-        write(item.key, null);
-      else this.items.push(item);
+    const known = this.#read;
+    this.#read = new Map();
+    for (const [key, record] of this.#records()) {
+      const before = known.get(key);
+      this.#read.set(key, before?.record === record ? before : { record, parsed: this.#parse(key, record) });
     }
+    this.damaged = [...this.#read].flatMap(([key, { parsed }]) => (parsed ? [] : key));
+    const readable = [...this.#read.values()].flatMap(({ parsed }) => parsed ?? []);
+    this.#byIdentity = new Map();
+    for (const { item, identity } of readable.sort((a, b) => b.item.at - a.item.at)) {
+      if (this.#byIdentity.has(identity)) write(item.key, null);
+      else this.#byIdentity.set(identity, item);
+    }
+    this.items = [...this.#byIdentity.values()];
     return this.items;
   }
 
-  /**
-   * Stores work as the newest item, in place of `last` if no other page has changed that. Returns `false` on failure, and
-   * otherwise the item that the next change may replace. There is none if another item already held the same work.
-   */
-  put(work: T, last: Stored<T> | undefined): Stored<T> | undefined | false {
-    const { prefix, version, maxLength = Infinity } = this.#format;
+  /** Stores work as the newest item, in place of `last` if no other page has changed that. */
+  put(work: T, last: Stored<T> | undefined): PutResult<T> {
+    const { prefix, version, maxLength, identityOf } = this.#format;
     const own = this.#unchanged(last);
-    const same = this.#sameAs(work);
+    const same = this.#byIdentity.get(identityOf(work));
     const key = (same ?? own)?.key ?? prefix + randomId();
-    const others = this.items.filter((item) => item !== own && item !== same).slice(0, MAX_ITEMS - 1);
+    const others = this.items.filter((item) => item !== own && item !== same);
     let at = Date.now();
     // One edit may store two items, which must keep their order.
     while (others.some((item) => item.at === at)) at++;
     const record = JSON.stringify({ version, ...work, at });
     const length = others.reduce((sum, item) => sum + item.record.length, record.length);
-    if (length > maxLength || !write(key, record)) return false;
+    if (length > maxLength || !write(key, record)) return { outcome: 'refused' };
     if (own && own.key !== key) write(own.key, null);
     this.refresh();
-    return same && same !== own ? undefined : { ...work, key, at, record };
+    return same && same !== own ? { outcome: 'merged' } : { outcome: 'stored', item: { ...work, key, at, record } };
+  }
+
+  /** Changes fields of an item, which keeps its place in the list. */
+  amend({ key, record }: Stored<T>, change: Partial<T>): void {
+    write(key, JSON.stringify({ ...JSON.parse(record), ...change }));
   }
 
   /** Deletes an item, unless another page has changed it. */
@@ -69,9 +97,16 @@ export class StoredList<T> {
     if (last && this.#unchanged(last)) write(last.key, null);
   }
 
-  /** Deletes all records. Returns a function that puts them back. */
-  clear(): () => void {
-    const records = this.#records();
+  /** Deletes the record with this key, as the user has asked. */
+  delete(key: string): Restore {
+    return this.#deleteAll(this.#records().filter(([stored]) => stored === key));
+  }
+
+  clear(): Restore {
+    return this.#deleteAll(this.#records());
+  }
+
+  #deleteAll(records: [key: string, record: string][]): Restore {
     for (const [key] of records) write(key, null);
     this.refresh();
     return () => {
@@ -84,10 +119,6 @@ export class StoredList<T> {
     return this.refresh().find(({ record }) => record === last?.record);
   }
 
-  #sameAs(work: T): Stored<T> | undefined {
-    return this.items.find((item) => this.#format.isSame(item, work));
-  }
-
   #records(): [key: string, record: string][] {
     try {
       return Object.entries(localStorage).filter(([key]) => key.startsWith(this.#format.prefix));
@@ -96,11 +127,11 @@ export class StoredList<T> {
     }
   }
 
-  #parse(key: string, record: string): Stored<T> | null {
+  #parse(key: string, record: string): ReadRecord<T>['parsed'] {
     try {
       const item = { ...JSON.parse(record), key, record };
-      const { version, isValid } = this.#format;
-      return item.version === version && Number.isFinite(item.at) && isValid(item) ? item : null;
+      const { version, isValid, identityOf } = this.#format;
+      return item.version === version && isTime(item.at) && isValid(item) ? { item, identity: identityOf(item) } : null;
     } catch {
       return null;
     }
@@ -110,7 +141,7 @@ export class StoredList<T> {
 /** Stores the successive versions of the work that one view shows. */
 export class ItemWriter<T> {
   readonly #list: StoredList<T>;
-  /** The item as this page last read or wrote it. */
+  /** The item as this page last read or wrote it. The next change replaces it. */
   #last: Stored<T> | undefined;
   #unsaved: T | null = null;
 
@@ -131,10 +162,14 @@ export class ItemWriter<T> {
 
   /** If storage is full or blocked, it tries again when the page is hidden or left. */
   save(work: T): void {
-    const item = this.#list.put(work, this.#last);
-    this.#unsaved = item === false ? work : null;
-    if (item !== false) this.#last = item;
-    else for (const type of ['visibilitychange', 'pagehide']) addEventListener(type, this.#retry);
+    const result = this.#list.put(work, this.#last);
+    if (result.outcome === 'refused') {
+      this.#unsaved = work;
+      for (const type of ['visibilitychange', 'pagehide']) addEventListener(type, this.retry);
+      return;
+    }
+    this.#unsaved = null;
+    this.#last = result.outcome === 'stored' ? result.item : undefined;
   }
 
   remove(): void {
@@ -142,7 +177,8 @@ export class ItemWriter<T> {
     this.open();
   }
 
-  readonly #retry = (): void => {
+  /** Stores the work that was last refused, if there is any. */
+  readonly retry = (): void => {
     if (this.#unsaved) this.save(this.#unsaved);
   };
 }

@@ -1,6 +1,6 @@
-// The unfinished attempts at challenges. This is stored data: see docs/reference/compatibility.md.
+// The attempts at challenges. This is stored data: see docs/reference/compatibility.md.
 
-import { StoredList } from '../stored-list.js';
+import { type Stored, StoredList } from '../stored-list.js';
 
 export interface Attempt {
   /** As in the address: an id, a URL or the text of a file. */
@@ -9,11 +9,26 @@ export interface Attempt {
   moves: string;
   /** The number of moves, waits and answers included. */
   count: number;
+  /** The challenge has been solved in another attempt since, so this one does not count as unfinished. */
+  isEnded?: boolean;
 }
+
+/** Of all attempts, in characters. Browsers allow about five million for the whole site. */
+const MAX_LENGTH = 1_000_000;
 
 export const attempts = new StoredList<Attempt>({
   prefix: 'raft-playground:attempt:',
+  maxLength: MAX_LENGTH,
   isValid: ({ challenge, moves, count }) =>
     typeof challenge === 'string' && typeof moves === 'string' && Number.isSafeInteger(count),
-  isSame: (a, b) => a.challenge === b.challenge && a.moves === b.moves,
+  identityOf: ({ challenge, moves }) => JSON.stringify([challenge, moves]),
 });
+
+/** The newest first. */
+export const unfinishedAttempts = (): Stored<Attempt>[] => attempts.refresh().filter(({ isEnded }) => !isEnded);
+
+/** Ends the attempts at a challenge that has been solved. They stay in the list until the user deletes them. */
+export function endAttempts(solved: string): void {
+  for (const attempt of unfinishedAttempts())
+    if (attempt.challenge === solved) attempts.amend(attempt, { isEnded: true });
+}

@@ -3,7 +3,8 @@ import { readText } from '../../src/engine/formats/decode.js';
 import type { Language } from '../../src/i18n/index.js';
 import { plainText } from '../../src/model/lessons/lesson.js';
 import { challengeHash, exercisesHash } from './address.js';
-import { attempts } from './attempts.js';
+import { AttemptList } from './attempt-list.js';
+import { unfinishedAttempts } from './attempts.js';
 import { EMPTY_INDEX, type Entry, LEVELS, loadIndex, nextOf, type Result, storedResults, tasksOf } from './index.js';
 import { STRINGS, type Strings } from './strings.js';
 import type { View } from './view.js';
@@ -16,11 +17,14 @@ export class ListView implements View {
   readonly #redraw: () => void;
   #index = EMPTY_INDEX;
   #fileProblem: ((t: Strings) => string) | null = null;
-  #undoClear: (() => void) | null = null;
+  readonly #attempts: AttemptList;
   readonly #seed = 1 + Math.floor(Math.random() * 99_999);
 
   constructor(redraw: () => void) {
     this.#redraw = redraw;
+    const titleOf = (id: string) =>
+      [...this.#index.puzzles, ...tasksOf(this.#index)].find((one) => one.id === id)?.title;
+    this.#attempts = new AttemptList(titleOf, redraw);
   }
 
   async prepare(language: Language): Promise<void> {
@@ -36,7 +40,7 @@ export class ListView implements View {
     const next = nextOf(onPath, results) ?? nextOf(puzzles, results) ?? nextOf(tasks, results);
     const progress = (entries: Entry[]) =>
       html`<small class="progress">${t.progress(entries.filter(({ id }) => results.has(id)).length, entries.length, entries === puzzles ? 'puzzles' : 'tasks')}</small>`;
-    const begun = new Set(attempts.refresh().map(({ challenge }) => challenge));
+    const begun = new Set(unfinishedAttempts().map(({ challenge }) => challenge));
     const item = (entry: Entry, note: string) => entryItem(t, entry, note, results.get(entry.id), begun.has(entry.id));
     const content = html`
       <div class="list">
@@ -45,7 +49,6 @@ export class ListView implements View {
             <h1 tabindex="-1">${t.heading}</h1>
             <p>${t.intro}</p>
             ${next ? html`<a class="button primary large" href=${challengeHash(next.id)}>${results.size === 0 ? t.start : t.resume(next.title)}</a>` : nothing}
-            ${this.#attemptsLine(t)}
           </div>
           <section class="card">
             <h2>${t.exercises}</h2>
@@ -53,6 +56,7 @@ export class ListView implements View {
             <a class="button large" href=${exercisesHash(this.#seed)}>${t.openExercises}</a>
           </section>
         </header>
+        ${this.#attempts.view(language)}
         <section class="puzzles">
           <h2>${t.puzzles} ${progress(puzzles)}</h2>
           ${LEVELS.map(
@@ -82,24 +86,6 @@ export class ListView implements View {
         </section>
       </div>`;
     return { title: t.heading, content };
-  }
-
-  /** Undo is the same button as Clear list, so that it keeps the focus. */
-  #attemptsLine(t: Strings): TemplateResult | typeof nothing {
-    const { items, damaged } = attempts;
-    const isEmpty = items.length + damaged.length === 0;
-    const undo = isEmpty ? this.#undoClear : null;
-    if (isEmpty && !undo) return nothing;
-    const press = () => {
-      undo?.();
-      this.#undoClear = undo ? null : attempts.clear();
-      this.#redraw();
-    };
-    return html`
-      <p class="stored-attempts">
-        <span role="status">${undo ? t.cleared : t.attemptCount(items.length)} ${damaged.length > 0 ? t.damaged(damaged.length) : nothing}</span>
-        <button type="button" class="button" @click=${press}>${undo ? t.undo : t.clear}</button>
-      </p>`;
   }
 
   readonly #openFile = async ({ target }: Event): Promise<void> => {

@@ -7,8 +7,9 @@ import { describeAge } from '../age.js';
 import { learnUrl } from '../learn-url.js';
 import { finished, finishedAll, markFinished } from '../progress.js';
 import { ItemWriter } from '../stored-list.js';
+import { FIRST_ROWS } from '../work-list.js';
 import { challengeHash, type Place } from './address.js';
-import { attempts } from './attempts.js';
+import { attempts, endAttempts, unfinishedAttempts } from './attempts.js';
 import { EMPTY_INDEX, type Entry, loadIndex, nextOf, type Stop, storedResults, tasksOf } from './index.js';
 import { STRINGS } from './strings.js';
 import type { View } from './view.js';
@@ -83,12 +84,12 @@ export class PlayView implements View {
     return { title, content };
   }
 
-  /** Links to the unfinished attempts at this challenge, newest first. */
+  /** Links to the newest unfinished attempts at this challenge. The list of challenges has them all. */
   #offer(language: Language): TemplateResult | typeof nothing {
     const t = STRINGS[language];
-    const links = attempts
-      .refresh()
+    const links = unfinishedAttempts()
       .filter(({ challenge }) => challenge === this.#challenge)
+      .slice(0, FIRST_ROWS)
       .map(
         ({ moves, count, at }) =>
           html` <a href=${challengeHash(this.#challenge, moves, this.#beat)}>${t.moveCount(count)} · ${describeAge(at, language)}</a>`,
@@ -99,8 +100,10 @@ export class PlayView implements View {
 
   #store(moves: string, isSolved: boolean): void {
     if (moves === '') this.#writer.open();
-    else if (isSolved) this.#writer.remove();
-    else this.#writer.save({ challenge: this.#challenge, moves, count: decodeMoves(moves).length });
+    else if (isSolved) {
+      this.#writer.remove();
+      endAttempts(this.#challenge);
+    } else this.#writer.save({ challenge: this.#challenge, moves, count: decodeMoves(moves).length });
   }
 
   #onChange({ moves, solved, helped, replayed }: ChallengeChange): void {
@@ -109,8 +112,11 @@ export class PlayView implements View {
     if (!replayed && moves !== this.#moves) this.#store(moves, solved);
     this.#moves = moves;
     const isBuiltIn = [...this.#index.puzzles, ...tasksOf(this.#index)].some(({ id }) => id === this.#challenge);
+    // The element forgets the help when it opens the challenge again.
+    if (helped && isBuiltIn) markFinished(this.#challenge, 'revealedChallenges');
+    const hadHelp = helped || finished('revealedChallenges').has(this.#challenge);
     // The moves of a link may be somebody else's.
-    if (solved && isBuiltIn && !replayed) markFinished(this.#challenge, helped ? 'helpedChallenges' : 'challenges');
+    if (solved && isBuiltIn && !replayed) markFinished(this.#challenge, hadHelp ? 'helpedChallenges' : 'challenges');
     this.#isSolved = solved;
     this.#redraw();
   }

@@ -6,6 +6,8 @@ import type { Language } from '../../src/i18n/index.js';
 import type { Scenario } from '../../src/model/index.js';
 import type { Omission } from '../../src/publish/captions/auto-captions.js';
 import { scenarioJson } from '../../src/state/sources/scenarios.js';
+import { download } from '../../src/util/download.js';
+import { fileName } from '../../src/util/file-name.js';
 import { randomId } from '../../src/util/random-id.js';
 import { startSiteBar } from '../bar.js';
 import { type Titles, titlesIn } from '../experiments.js';
@@ -22,6 +24,7 @@ import {
   withCaptions,
 } from './choices.js';
 import { segmented, TYPING_MS } from './fields.js';
+import { nameOf } from './file-names.js';
 import { FilmSection } from './film/section.js';
 import { form } from './form.js';
 import { FileBar, openingButton } from './html-file/bar.js';
@@ -61,7 +64,13 @@ const output: Output = {
   notice: null,
 };
 const work = new KeptWork();
-const recent = new RecentList({ work, isShown: (item) => work.isShown(item, choices), open: openItem, onChange: draw });
+const recent = new RecentList({
+  work,
+  isShown: (item) => work.isShown(item, choices),
+  open: openItem,
+  saveFile,
+  onChange: draw,
+});
 let choices = choicesFor(location);
 const namesWork = choices.text !== null || choices.source === 'run';
 choices.text = work.textAt(choices.text);
@@ -129,6 +138,13 @@ function openInPlace(opened: Choices): void {
 function openItem({ kind, content, options = {} }: Item): void {
   if (kind === 'post') openInPlace(choicesFor({ search: '', hash: content }));
   else openInPlace({ ...choicesFor({ search: '', hash: '' }), text: content, textOptions: options });
+}
+
+/** A text is saved as typed, because one with a mistake has no figure. */
+function saveFile(): void {
+  if (choices.source !== 'text' || choices.text === null) return void fileBar.download(language);
+  const name = fileName(nameOf(preview.figure, preview.loaded?.scenario), false, 'raft');
+  download(new Blob([choices.text], { type: 'text/plain' }), name);
 }
 
 /** Stores the post under its run's id, so that the run finds it when it is posted again. */

@@ -36,7 +36,7 @@ const textsOf = ({ annotations }: Choices): string[] => annotations.captions.map
 const publish = async (choices: Choices): Promise<Cluster> =>
   open({ src: (await figureOf(at(hashOf(choices)), ''))?.link });
 
-/** With the empty `id`, the run is posted as by 0.1.9, or by an element on another page. */
+/** With the empty `id`, the run is posted as by an element on another page. */
 async function post(run: Cluster, earlier?: Choices, id = 'one'): Promise<Choices> {
   const posted = at(`${await run.link()}&captions=auto${id && `&run=${id}`}`);
   const { choices } = await withCaptions(posted, 'en', earlier && hashOf(earlier));

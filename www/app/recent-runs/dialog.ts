@@ -2,8 +2,8 @@
 
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { Language } from '../../src/i18n/index.js';
+import { WorkList } from '../work-list.js';
 import css from './dialog.css?inline';
-import { MAX_DAYS, MAX_RUNS } from './run-database.js';
 import type { OpenFailure, SandboxRuns } from './sandbox-runs.js';
 import { STRINGS, type Strings } from './strings.js';
 import { describeRun, type Summary } from './summary.js';
@@ -24,7 +24,14 @@ class RecentRunsDialog {
   /** `null` until storage has answered. */
   #summaries: Summary[] | null = null;
   #failure: OpenFailure | null = null;
-  #isConfirming = false;
+  /** What the user has asked to delete, and has yet to confirm. */
+  #toDelete: Summary | 'all' | null = null;
+  readonly #rows = new WorkList<Summary>({
+    id: 'recent-run',
+    opener: (summary) => this.#opener(summary),
+    delete: (summary) => this.#confirm(summary),
+    redraw: () => this.#draw(),
+  });
   /** The key of the run that is being opened. */
   #opening: string | null = null;
 
@@ -70,18 +77,18 @@ class RecentRunsDialog {
     else this.#draw();
   }
 
-  async #clear(): Promise<void> {
-    this.#failure = await this.#runs.clear().then(
+  async #delete(what: Summary | 'all'): Promise<void> {
+    this.#failure = await (what === 'all' ? this.#runs.clear() : this.#runs.delete(what.key)).then(
       () => null,
       () => 'unavailable' as const,
     );
-    this.#isConfirming = false;
+    this.#toDelete = null;
     await this.#refresh();
     this.#dialog.querySelector<HTMLElement>('header button')?.focus();
   }
 
-  #confirm(isConfirming: boolean): void {
-    this.#isConfirming = isConfirming;
+  #confirm(toDelete: Summary | 'all' | null): void {
+    this.#toDelete = toDelete;
     this.#draw();
     this.#dialog.querySelector<HTMLElement>('footer button:last-child')?.focus();
   }
@@ -96,29 +103,34 @@ class RecentRunsDialog {
           <button type="button" class="small" @click=${() => this.#dialog.close()}>${t.close}</button>
         </header>
         ${this.#summaries?.length === 0 ? html`<p class="empty">${t.empty}</p>` : nothing}
-        ${summaries.length > 0 ? html`<ul>${summaries.map((summary) => this.#row(summary))}</ul>` : nothing}
+        ${this.#rows.view(summaries, this.#language)}
         <p class="failure" role="alert">${this.#failure ? t[this.#failure] : nothing}</p>
         <footer>${this.#footer(summaries.length > 0)}</footer>`,
       this.#dialog,
     );
   }
 
-  #row(summary: Summary): TemplateResult {
+  #opener(summary: Summary): TemplateResult {
     const { key } = summary;
     const [name, ...details] = describeRun(summary, this.#language);
     const isShown = key === this.#runs.shownKey;
-    return html`<li><button type="button" class="ghost" aria-current=${isShown || nothing} aria-busy=${key === this.#opening} @click=${() => this.#open(key)}>
+    return html`<button type="button" class="ghost" aria-current=${isShown || nothing} aria-busy=${key === this.#opening} @click=${() => this.#open(key)}>
       <span><b>${name}</b> · <span>${details.join(' · ')}</span></span>${isShown ? html`<small aria-hidden="true">${this.#t.shown}</small>` : nothing}
-    </button></li>`;
+    </button>`;
   }
 
   #footer(canClear: boolean): TemplateResult {
     const t = this.#t;
-    if (this.#isConfirming)
-      return html`<p class="question" role="alert">${t.confirmClear}</p>
-        <button type="button" class="small delete" @click=${() => this.#clear()}>${t.deleteAll}</button>
-        <button type="button" class="small" @click=${() => this.#confirm(false)}>${t.cancel}</button>`;
-    return html`<p>${t.limits(MAX_RUNS, MAX_DAYS)}</p>
-      <button type="button" class="small ghost" ?hidden=${!canClear} @click=${() => this.#confirm(true)}>${t.clear}</button>`;
+    const toDelete = this.#toDelete;
+    if (toDelete === null)
+      return html`<p>${t.kept}</p>
+        <button type="button" class="small ghost" ?hidden=${!canClear} @click=${() => this.#confirm('all')}>${t.clear}</button>`;
+    const [question, answer] =
+      toDelete === 'all'
+        ? [t.confirmClear, t.deleteAll]
+        : [t.confirmDelete(describeRun(toDelete, this.#language).join(' · ')), t.deleteOne];
+    return html`<p class="question" role="alert">${question}</p>
+      <button type="button" class="small delete" @click=${() => this.#delete(toDelete)}>${answer}</button>
+      <button type="button" class="small" @click=${() => this.#confirm(null)}>${t.cancel}</button>`;
   }
 }

@@ -20,7 +20,7 @@ export function readEntry(stored: unknown): Entry {
   return {
     id: isText(id) && ID_PATTERN.test(id) ? id : randomId(),
     key: isText(key) ? key : undefined,
-    // 0.1.10 stored a single key.
+    // A stored entry may have a single key in place of the list.
     replaces: [replaces].flat().filter(isText),
     isSaved: isSaved === true,
     draft: isText(draft) ? draft : undefined,

@@ -1,4 +1,4 @@
-// Releases up to 0.1.9 stored runs only in the session of a tab. This copies them into the list.
+// A session that is older than the list of recent runs holds the only copy of its runs. This copies them into the list.
 
 import type { StoredRun, StoredSession } from '../../src/state/session/session.js';
 import { readSessions } from '../../src/state/session/session-store.js';

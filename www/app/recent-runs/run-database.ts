@@ -1,13 +1,12 @@
 import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
 import { Connection, withTimeout } from '../../src/state/session/connection.js';
 import type { StoredRun } from '../../src/state/session/session.js';
-import { MAX_AGE_MS, replaceBlobs } from '../../src/state/session/session-store.js';
+import { replaceBlobs } from '../../src/state/session/session-store.js';
+import { isTime } from '../age.js';
 import { firstKey } from './entry.js';
 import type { Summary } from './summary.js';
 
 const DATABASE = 'raft-playground-runs';
-export const MAX_RUNS = 20;
-export const MAX_DAYS = MAX_AGE_MS / (24 * 3_600_000);
 
 interface Schema extends DBSchema {
   summaries: { key: string; value: Summary };
@@ -66,13 +65,11 @@ export class RunDatabase {
     return this.#unwritten.get(key)?.summary !== undefined;
   }
 
-  /** The newest comes first. */
+  /** The newest comes first, and one whose time is damaged last. */
   async list(): Promise<Summary[]> {
     const all = await this.#request('readonly', (stores) => stores.objectStore('summaries').getAll());
-    return all
-      .filter(({ at }) => Number.isFinite(at) && at > Date.now() - MAX_AGE_MS)
-      .sort((a, b) => b.at - a.at)
-      .slice(0, MAX_RUNS);
+    const timeOf = ({ at }: Summary) => (isTime(at) ? at : 0);
+    return all.sort((a, b) => timeOf(b) - timeOf(a));
   }
 
   /** The summary with this key, or else that of the record which has replaced it. */
@@ -85,6 +82,13 @@ export class RunDatabase {
     return this.#request('readonly', (stores) => stores.objectStore('runs').get(key));
   }
 
+  async delete(key: string): Promise<void> {
+    this.#unwritten.delete(key);
+    await this.#request('readwrite', (stores) => remove(stores, key));
+    // Work that did not fit may fit now.
+    await this.#flush().catch(() => {});
+  }
+
   async clear(): Promise<void> {
     this.#unwritten.clear();
     await this.#request('readwrite', (stores) =>
@@ -92,14 +96,14 @@ export class RunDatabase {
     );
   }
 
-  /** Deletes what `list` leaves out. */
-  async dropOld(): Promise<void> {
+  /** Deletes the runs without a summary. The user has deleted each, and a tab that had it open has then stored its position. */
+  async dropUnlisted(): Promise<void> {
     // The keys are read first, so that a record which another tab adds meanwhile is not among them.
     const keys = await this.#request('readonly', (stores) => stores.objectStore('runs').getAllKeys());
-    const kept = new Set((await this.list()).map(({ key }) => key));
-    const old = keys.filter((key) => !kept.has(key));
-    if (old.length > 0)
-      await this.#request('readwrite', (stores) => Promise.all(old.map((key) => remove(stores, key))));
+    const listed = new Set(await this.#request('readonly', (stores) => stores.objectStore('summaries').getAllKeys()));
+    const unlisted = keys.filter((key) => !listed.has(key));
+    if (unlisted.length > 0)
+      await this.#request('readwrite', (stores) => Promise.all(unlisted.map((key) => remove(stores, key))));
   }
 
   async hasImported(path: string): Promise<boolean> {
@@ -135,7 +139,6 @@ export class RunDatabase {
     await this.#commit(record).catch(() => replaceBlobs(record.run).then(() => this.#commit(record)));
     if (this.#unwritten.get(record.key) === record) this.#unwritten.delete(record.key);
     if (this.#unwritten.size === 0) this.#onAllWritten();
-    if (record.replaces?.length === 0) this.dropOld().catch(() => {});
   }
 
   async #commit(record: RunRecord): Promise<void> {

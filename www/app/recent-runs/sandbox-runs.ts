@@ -4,7 +4,7 @@ import type { Cluster } from '../../src/engine.js';
 import type { Language } from '../../src/i18n/index.js';
 import { displayOf } from '../../src/model/figure/display.js';
 import { UndoStack } from '../../src/state/runs/undo-stack.js';
-import type { Banner, Offer, RecentRuns } from '../../src/state/session/recent-runs.js';
+import type { Offer, RecentRuns } from '../../src/state/session/recent-runs.js';
 import { SaveScheduler } from '../../src/state/session/save-scheduler.js';
 import type { StoredSession } from '../../src/state/session/session.js';
 import type { Source } from '../../src/state/sources/source.js';
@@ -51,17 +51,15 @@ interface Tracked {
  *
  * A key stands for one state of the user's work. New work takes a fresh key, and deletes the record that it continues.
  * So no page overwrites the work of another, and none has to read or to hold a lock before it writes.
- * A tab of 0.1.10 reuses its key for new work, so a run that comes from one moves to a fresh key at once.
  */
 export class SandboxRuns implements RecentRuns {
   readonly paths = pathsOfPage();
   readonly #store: Store;
   readonly #page: Page;
-  readonly #database = new RunDatabase(() => (this.#saving.value = 'works'));
+  readonly #database = new RunDatabase(() => this.#reportFailure(false));
   readonly #scheduler = new SaveScheduler((isLeaving) => this.#save(isLeaving));
   readonly #tracked = new WeakMap<Run, Tracked>();
   readonly #offered = signal<Summary | null>(null);
-  readonly #saving = signal<'works' | 'fails' | 'dismissed'>('works');
   #hasStarted = false;
   /** The page's first run is new, is still shown, and has not been acted in. */
   #mayOffer = false;
@@ -90,11 +88,6 @@ export class SandboxRuns implements RecentRuns {
     };
   }
 
-  get warning(): Banner | null {
-    if (this.#saving.value !== 'fails') return null;
-    return { text: STRINGS[this.#page.language()].notKept, dismiss: () => (this.#saving.value = 'dismissed') };
-  }
-
   /** The key of the record of the run that is shown. */
   get shownKey(): string | undefined {
     const { run } = this.#store;
@@ -120,6 +113,12 @@ export class SandboxRuns implements RecentRuns {
     }
   }
 
+  /** Deletes one record. If its run is open, it is listed again when the user next acts in it. */
+  async delete(key: string): Promise<void> {
+    if (this.#offered.value?.key === key) this.#withdrawOffer();
+    await this.#database.delete(key);
+  }
+
   /** Deletes all records. A run that is open is listed again when the user next acts in it. */
   async clear(): Promise<void> {
     this.#withdrawOffer();
@@ -142,10 +141,7 @@ export class SandboxRuns implements RecentRuns {
 
   recall(run: Run, stored: unknown): void {
     const entry = readEntry(stored);
-    const tracked = { entry, isDirty: !entry.isSaved };
-    this.#tracked.set(run, tracked);
-    // This may be the duplicate of a tab of 0.1.10.
-    if (entry.key && !('isSaved' in Object(stored))) this.#markDirty(tracked);
+    this.#tracked.set(run, { entry, isDirty: !entry.isSaved });
   }
 
   async onSessionRead(session: StoredSession): Promise<void> {
@@ -212,15 +208,13 @@ export class SandboxRuns implements RecentRuns {
   }
 
   async #load(listedKey: string): Promise<StackedRun> {
-    const found = await this.#database.find(listedKey).catch(failToRead);
-    if (!found) throw new OpenError('gone');
-    const { tab, ...summary } = found;
-    const open = this.#findOpen(summary.key);
+    const summary = await this.#database.find(listedKey).catch(failToRead);
+    if (!summary) throw new OpenError('gone');
+    const { key } = summary;
+    const open = this.#findOpen(key);
     if (open) return open;
-    const run = await this.#database.get(summary.key).catch(failToRead);
+    const run = await this.#database.get(key).catch(failToRead);
     if (!run?.recording) throw new OpenError('damaged');
-    const key = tab ? nextKey(summary.key) : summary.key;
-    if (tab) this.#put({ key, summary, run, replaces: [summary.key] });
     const recent = { ...readEntry(run.recent), key, replaces: [], isSaved: true };
     const opened = await this.#store.workbench.stack.sessions?.openStored({ ...run, recent });
     if (!opened) throw new OpenError('damaged');
@@ -231,7 +225,8 @@ export class SandboxRuns implements RecentRuns {
   /** A link from the Embed page has a run's actions, but only its records have its undo stack. */
   async #restoreUndo(run: Cluster, id: string): Promise<void> {
     const linked = run.pack();
-    const stacks = (await this.#database.list()).map(async ({ key }) => {
+    const candidates = (await this.#database.list()).filter((summary) => (summary.id ?? id) === id);
+    const stacks = candidates.map(async ({ key }) => {
       const stored = await this.#database.get(key);
       return stored && readEntry(stored.recent).id === id ? sharedUndo(stored, linked) : [];
     });
@@ -286,7 +281,7 @@ export class SandboxRuns implements RecentRuns {
     this.#noticeWork();
     for (const stacked of this.#openRuns()) {
       const tracked = this.#track(stacked.run);
-      const { key, replaces, draft } = tracked.entry;
+      const { id, key, replaces, draft } = tracked.entry;
       if (!key || !(tracked.isDirty || isLeaving) || this.#workIn(stacked.run) === undefined) continue;
       const isSaved = this.#isSaved(tracked);
       const position = positionIn(stacked.run);
@@ -295,15 +290,17 @@ export class SandboxRuns implements RecentRuns {
       // The session tells the user about a run that is too long to store.
       const run = this.#store.workbench.stack.sessions?.toStored(stacked);
       const at = Date.now() - (stacked.run === this.#store.run ? 0 : 1);
-      const summary = { ...factsOf(stacked.run as Cluster), hasDraft: draft !== undefined, at };
+      const summary = { ...factsOf(stacked.run as Cluster), hasDraft: draft !== undefined, id, at };
       if (run) this.#put(isSaved ? { key, run } : { key, run, summary, replaces });
     }
   }
 
   #put(record: RunRecord): void {
-    this.#database.put(record).catch(() => {
-      if (this.#saving.value === 'works') this.#saving.value = 'fails';
-    });
+    this.#database.put(record).catch(() => this.#reportFailure(true));
+  }
+
+  #reportFailure(isFailing: boolean): void {
+    this.#store.workbench.stack.sessions?.warning.set('refused', isFailing);
   }
 
   async #offerNewest(): Promise<void> {
@@ -320,7 +317,7 @@ export class SandboxRuns implements RecentRuns {
   async #tidy(): Promise<void> {
     await importSessionsOnce(this.#database, this.paths);
     await this.#offerNewest();
-    await this.#database.dropOld();
+    await this.#database.dropUnlisted();
   }
 }
 

@@ -6,7 +6,7 @@ import type { Language } from '../../src/i18n/index.js';
 import type { Scenario, Words } from '../../src/model/index.js';
 import { type MembershipGoal, readGoalNote, servesGoal } from '../../src/model/membership-request.js';
 import { graphemes } from '../../src/util/graphemes.js';
-import { describeAge } from '../age.js';
+import { describeAge, isTime } from '../age.js';
 import { STRINGS } from './strings.js';
 
 const MAX_TITLE = 120;
@@ -26,8 +26,8 @@ export interface Summary extends RunFacts {
   key: string;
   /** When the run was last changed or opened. */
   at: number;
-  /** Only 0.1.10 wrote this: the tab that stores all further work of the run under the same key. */
-  tab?: string;
+  /** `Entry.id` of the run. If a stored summary lacks it, only the run has it. */
+  id?: string;
 }
 
 export function factsOf(cluster: Cluster): Omit<RunFacts, 'hasDraft'> {
@@ -77,6 +77,6 @@ export function describeRun({ title, servers, actions, hasDraft, at }: Summary, 
     typeof name === 'string' && name.trim() ? name : Number.isInteger(servers) ? t.servers(servers) : t.unnamed,
     ...(Number.isInteger(actions) && actions > 0 ? [t.actions(actions)] : []),
     ...(hasDraft === true ? [t.draft] : []),
-    describeAge(at, language),
+    ...(isTime(at) ? [describeAge(at, language)] : []),
   ];
 }

@@ -66,6 +66,18 @@ test('with reduced motion it waits, and says how to start', async () => {
   await expect.poll(() => position(element)).toMatchObject({ timeMs: 0 });
 });
 
+test('after a click on Write, Space pauses and plays, and writes nothing', async () => {
+  const { page } = await post(block('live'));
+  const element = await ready(page, '#live');
+  const state = () => element.evaluate((node: RaftPlayground) => [node.playing, node.cluster?.history().length]);
+  await element.locator('[data-do="write"]').click();
+  await expect.poll(state).toEqual([true, 1]);
+  for (const isPlaying of [false, true]) {
+    await page.keyboard.press('Space');
+    await expect.poll(state).toEqual([isPlaying, 1]);
+  }
+});
+
 test('two live clusters affect neither each other nor the address', async () => {
   const { page, problems } = await post(block('first') + block('second'), { reducedMotion: 'reduce' });
   const entries = await page.evaluate(() => history.length);

@@ -45,13 +45,7 @@ test('after a click Space plays and pauses, and after Tab it presses the button'
   await expect.poll(written).toHaveLength(2);
 });
 
-test('in an embedded element and in a lesson, Space presses the button that was clicked', async () => {
-  const script = `<script type="module" src="${site.url}raft-playground.js"></script>`;
-  await open(400, {}, blog.publish(`${script}<raft-playground servers="3" controls="full"></raft-playground>`));
-  await button('write').click();
-  await page.keyboard.press('Space');
-  await expect.poll(written).toHaveLength(2);
-
+test('in a lesson, Space presses the button that was clicked', async () => {
   await open(0, {}, 'learn/stale-read.html');
   await page.locator('.short-answer summary').click();
   await page.keyboard.press('Space');

@@ -141,10 +141,10 @@ test('a move is kept if the page is left at once', async () => {
   await expectOffers(await newTab(page), 1);
 });
 
-test('equal attempts count once towards the limit', async () => {
+test('equal attempts are listed once', async () => {
   const { page } = await open();
   await plant(page, [{ challenge: 'two-leaders', at: Date.now() - DAY_MS }, ...Array(19).fill({})]);
-  for (let i = 0; i < 20; i++) await press(page, CUT, 'Start over');
+  await press(page, CUT, 'Start over');
   await expectOffers(page, 1);
   await expectOffers(await newTab(page, `challenges.html${challengeHash('two-leaders')}`), 1);
 });
@@ -157,7 +157,7 @@ test('Clear list deletes the attempts, and only a new move stores that of anothe
   await press(list, 'Clear list', 'Undo');
   await list.getByText('has 1 unfinished attempt. 1 damaged record cannot be opened.').waitFor();
   await press(list, 'Clear list');
-  await list.getByText('The unfinished attempts are deleted.').waitFor();
+  await list.getByText('The attempts are deleted.').waitFor();
   await page.reload();
   await expect.poll(() => played(page)).toEqual([CUT]);
   await list.locator(`[data-challenge="${ID}"]`).click();
@@ -178,15 +178,38 @@ test('a continued attempt that is solved counts, and is no longer offered', asyn
   await expectOffers(page);
 });
 
-test('the 20 newest attempts are kept, for 30 days', async () => {
+test('after Show the solution and a reload, it is solved with help, and no attempt is unfinished', async () => {
+  const { page, problems } = await open();
+  await press(page, CRASH, 'Show the solution');
+  await page.getByText(/^The solution: move/).waitFor();
+  await page.reload();
+  await press(page, 'Start over', CUT, WRITE, 'Let it play', CRASH, 'Time out S3');
+  await press(page, 'Let it play', 'Let it play', 'Client b reads x', 'Let it play');
+  await page.getByRole('link', { name: 'All challenges' }).click();
+  await page.locator(`[data-challenge="${ID}"]`, { hasText: 'Solved with help' }).waitFor();
+  await page.getByText('This browser has no unfinished attempts.').waitFor();
+  await press(page, 'Your attempts');
+  await page.getByRole('link', { name: /1 move.*solved in another attempt/ }).waitFor();
+  expect(problems).toEqual([]);
+});
+
+test('old attempts stay, the list shows the rest on request, and one can be deleted alone', async () => {
   const { page } = await open();
   const daysOld = (days: number) => ({ moves: `v1.${days}`, count: days, at: Date.now() - days * DAY_MS });
-  await plant(page, [daysOld(29), daysOld(31)]);
-  await expectOffers(page, 29);
-  const ages = Array.from({ length: 20 }, (_, i) => i + 2);
+  const ages = Array.from({ length: 40 }, (_, i) => i + 2);
   await plant(page, ages.map(daysOld));
   await press(page, CUT, 'Start over');
-  await expectOffers(page, 1, ...ages.slice(0, -1));
+  await expectOffers(page, 1, ...ages.slice(0, 19));
+  await page.getByRole('link', { name: 'All challenges' }).click();
+  await press(page, 'Your attempts', 'Show 21 more');
+  const rows = page.getByRole('region', { name: 'Your attempts' }).getByRole('listitem');
+  await expect.poll(() => rows.last().textContent()).toContain('41 moves');
+  await expect.poll(() => faults(page)).toEqual([]);
+  await press(page, 'Delete');
+  await expect.poll(() => rows.count()).toBe(40);
+  await expect.poll(() => rows.first().textContent()).toContain('2 moves');
+  await press(page, 'Undo');
+  await expect.poll(() => rows.count()).toBe(41);
 });
 
 test('damaged moves are reported when they are chosen, and a damaged record costs no other', async () => {

@@ -297,8 +297,29 @@ test.for(['full', 'blocked'])('if storage is %s, the page works and says so once
   for (const text of ['> First', TEXT]) await replaceText(page, text);
   await page.locator('[part="caption"]', { hasText: MINE }).waitFor();
   await expect.poll(() => warning(page).count()).toBe(1);
+  const { bytes } = await saved(button(page, 'Save as a file'));
+  expect(String(bytes)).toBe(TEXT);
   await expect(titles(page)).resolves.toEqual([]);
   expect(problems).toEqual([]);
+});
+
+test('old texts stay, the list shows the rest on request, and one can be deleted alone', async () => {
+  const page = await newTab();
+  await page.evaluate(() => {
+    for (let at = 1; at <= 30; at++) {
+      const item = { version: 1, kind: 'text', content: `> Text ${at}`, at };
+      localStorage.setItem(`raft-playground-embed-recent ${at}`, JSON.stringify(item));
+    }
+  });
+  await page.reload();
+  await replaceText(page, TEXT);
+  await button(page, 'Recent').click();
+  await list(page).getByRole('listitem').filter({ hasText: 'Text 30' }).getByRole('button', { name: 'Delete' }).click();
+  await list(page).getByRole('button', { name: 'Show 10 more' }).click();
+  const older = Array.from({ length: 29 }, (_, i) => `Text ${29 - i}`);
+  await expect.poll(() => list(page).locator('li span').allTextContents()).toEqual([MINE, ...older]);
+  await list(page).getByRole('listitem').last().getByRole('button').first().click();
+  await expectText(page, '> Text 1');
 });
 
 test('a damaged record is reported when it is chosen, and the list can be cleared', async () => {

@@ -9,6 +9,7 @@ import { useSite, watch } from '../support/harness.js';
 import { changeStored, keeps } from '../support/kept.js';
 import { navigateBy } from '../support/navigate.js';
 import { overPlainHttp } from '../support/plain-http.js';
+import { saved } from '../support/saving.js';
 import { followBarLink } from '../support/site-bar.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
@@ -72,7 +73,7 @@ const advance = (ms: number) =>
 const hash = () => page.evaluate(() => document.querySelector('raft-playground')?.cluster?.traceHash());
 const menu = () => page.getByRole('combobox', { name: 'Cluster or experiment' });
 const dialog = () => page.getByRole('dialog', { name: 'Recent runs' });
-const rows = () => dialog().getByRole('listitem').getByRole('button');
+const rows = () => dialog().getByRole('listitem').getByRole('button', { name: / · / });
 const offer = () => element.getByText(/^Last run: /);
 const runId = async () => {
   await openPanel(element, 'share');
@@ -439,45 +440,6 @@ test('a row of an open list opens its run after another tab has continued it', a
   await expect.poll(hash).toBe(newest);
 });
 
-test.for(['steps', 'acts'])('a tab of 0.1.10 keeps its later work when another opens its run and %s', async (then) => {
-  await start();
-  // Like 0.1.10, this stores the newest record under a fixed key, and names its tab.
-  const storeAsOldTab = () =>
-    editRecords((summaries, runs, all: { key: string; at: number }[]) => {
-      for (const newest of all.sort((a, b) => b.at - a.at).slice(0, 1)) {
-        const reading = runs.get(newest.key);
-        reading.onsuccess = () => {
-          for (const store of [summaries, runs]) store.delete(newest.key);
-          summaries.put({ ...newest, key: 'fixed', tab: 'old' });
-          runs.put(reading.result, 'fixed');
-        };
-      }
-    });
-  await act();
-  await listed();
-  await storeAsOldTab();
-  const old = { page, element };
-  await openTab();
-  await pick(/1 action/);
-  await expect(listed()).resolves.toEqual(['3 servers · 1 action']);
-  const updated = { page, element };
-
-  ({ page, element } = old);
-  await page.bringToFront();
-  await act('second');
-  const latest = await act('third');
-  await listed();
-  await storeAsOldTab();
-
-  ({ page, element } = updated);
-  await page.bringToFront();
-  await (then === 'steps' ? advance(50) : act('other'));
-  await expect(listed()).resolves.toContain('3 servers · 3 actions');
-  await openTab();
-  await pick(/3 actions/);
-  await expect.poll(hash).toBe(latest);
-});
-
 test('after Clear list in another tab, only a new action lists a run again', async () => {
   await start();
   await act();
@@ -568,23 +530,33 @@ test('the list can be cleared, and a run returns to it only with its next action
   await expect(listed()).resolves.toEqual(['7 servers · 2 actions']);
 });
 
-test('the list keeps 20 runs for 30 days', async () => {
+test('of 1,000 old runs none is deleted, the newest are shown first, and one can be deleted alone', async () => {
   await start();
-  await act();
+  const mine = await act();
   await expect(listed()).resolves.toHaveLength(1);
-  await editRecords((summaries, _, [one]) => {
-    const add = (key: string, days: number, actions: number) =>
-      summaries.put({ ...(one as unknown as object), key, actions, at: Date.now() - days * 24 * 3_600_000 });
-    for (let i = 0; i < 18; i++) add(`young ${i}`, 1, 2);
-    add('29 days', 29, 29);
-    add('31 days', 31, 31);
+  await editRecords((summaries, runs, [one]: { key: string }[]) => {
+    const reading = runs.get(String(one?.key));
+    reading.onsuccess = () => {
+      for (let days = 2; days <= 1_000; days++) {
+        summaries.put({ ...one, key: `old ${days}`, actions: days, at: Date.now() - days * 24 * 3_600_000 });
+        runs.put(reading.result, `old ${days}`);
+      }
+    };
   });
-  await expect
-    .poll(async () => (await listed()).slice(18))
-    .toEqual(['3 servers · 2 actions', '3 servers · 29 actions']);
-  await choose('servers=7&preset=paper');
+  await reopen('#servers=7&seed=1');
   await act();
-  await expect.poll(async () => (await listed()).slice(19)).toEqual(['3 servers · 2 actions']);
+  await menu().selectOption({ label: 'Recent runs…' });
+  await dialog().getByRole('button', { name: 'Show 981 more' }).waitFor();
+  await expect.poll(() => rows().count()).toBe(20);
+  const third = dialog().getByRole('listitem').nth(2);
+  await expect.poll(() => third.textContent()).toContain('3 servers · 2 actions');
+  await third.getByRole('button', { name: 'Delete' }).click();
+  await dialog().getByRole('button', { name: 'Delete run' }).click();
+  await dialog().getByRole('button', { name: 'Show 980 more' }).click();
+  await expect.poll(() => third.textContent()).toContain('3 servers · 3 actions');
+  await dialog().getByText('1000 actions').click();
+  await expect.poll(hash).toBe(mine);
+  expect(problems).toEqual([]);
 });
 
 test('a damaged record is reported when it is chosen, and costs no other', async () => {
@@ -639,10 +611,31 @@ test.each(Object.entries(FAILURES))('if storage is %s, a warning stays until it 
   await act();
   await warning().waitFor();
   await writeAndSave();
-  await warning().getByRole('button').click();
+  const { bytes } = await saved(warning().getByRole('button', { name: 'Save as a file' }));
+  expect(JSON.parse(String(bytes)).branches[0].actions).toHaveLength(2);
+  await warning().getByRole('button', { name: 'Dismiss' }).click();
   await writeAndSave();
   await expect.poll(() => warning().count()).toBe(0);
   expect(problems).toEqual([]);
+});
+
+test('a run of another design says that it is not kept, once the user has acted in it', async () => {
+  context = await site.newContext({ reducedMotion: 'reduce' });
+  page = await context.newPage();
+  await page.goto(`${site.url}#scenario=write-all`);
+  element = await ready(page, 'raft-contrast');
+  await element.locator('[data-server="2"]').click();
+  await expect.poll(() => warning().count()).toBe(0);
+  await element.getByRole('menuitem', { name: 'Crash', exact: true }).click();
+  await expect.poll(() => warning().textContent()).toContain('only runs of Raft are stored');
+});
+
+test('if the code of the list cannot be downloaded, the page says that work is not kept', async () => {
+  context = await site.newContext({ reducedMotion: 'reduce' });
+  await context.route(/assets\/sandbox-runs-/, (route) => route.abort());
+  await openTab(THREE);
+  await element.getByRole('button', { name: 'Write', exact: true }).click();
+  await expect.poll(() => warning().textContent()).toContain('a part of this page could not be loaded');
 });
 
 test('in a new tab, storing starts when storage answers late', async () => {

@@ -475,7 +475,7 @@ test('the space-time diagram shows the same part of the run', async () => {
   expect(problems).toEqual([]);
 });
 
-test('a run that is too long to be kept says so once, and all else survives', async () => {
+test('a run that is too long to be kept says so while it is shown, and all else survives', async () => {
   await open();
   await element.evaluate((node: Element) => {
     // Nothing makes a recording longer than what is written into it.
@@ -484,11 +484,12 @@ test('a run that is too long to be kept says so once, and all else survives', as
     node.refresh();
   });
   const notice = () => text('.notice');
-  await expect.poll(notice).toContain('too long to restore after a reload');
+  const warning = element.getByRole('alert').filter({ hasText: 'this run is too long for browser storage' });
+  await warning.getByRole('button', { name: 'Save as a file' }).waitFor();
   const since = await page.evaluate(() => Date.now());
   await element.locator('.inspector [data-act="crash"]').click();
   await expect.poll(async () => (await stored(page)).some(({ at }) => at >= since)).toBe(true);
-  await expect.poll(notice).toBe('');
+  await expect.poll(() => warning.count()).toBe(1);
   await show('chaos', '[data-do="start-chaos"]');
   await element.locator('.panel.chaos [name="count"]').fill('42');
   await (await openSpeedSlider(element)).focus();
@@ -620,7 +621,7 @@ test.each(['open', 'read'])(
   },
 );
 
-test('old sessions are dropped', async () => {
+test("old sessions are dropped, unless they hold the only copy of the user's work", async () => {
   await open();
   await page.evaluate(
     () =>
@@ -628,10 +629,14 @@ test('old sessions are dropped', async () => {
         const asked = indexedDB.open('raft-playground');
         asked.onsuccess = () => {
           const change = asked.result.transaction('sessions', 'readwrite');
-          const day = 24 * 3_600_000;
-          for (let i = 0; i < 30; i++) change.objectStore('sessions').put({ key: `new ${i}`, at: Date.now() - i });
-          for (let i = 0; i < 3; i++)
-            change.objectStore('sessions').put({ key: `old ${i}`, at: Date.now() - 31 * day });
+          const put = (key: string, at: number, rest = {}) => change.objectStore('sessions').put({ key, at, ...rest });
+          const recording = JSON.stringify({ branches: [{ actions: [{}] }] });
+          for (let i = 0; i < 20; i++) put(`new ${i}`, Date.now() - i);
+          put('old and empty', 1);
+          put('old and listed', 2, { runs: [{ recording, recent: { isSaved: true } }] });
+          put('old with an action', 3, { runs: [{ recording, recent: {} }] });
+          put('old with a draft', 4, { author: { text: 'servers 3' } });
+          put('old and untouched', 5, { runs: [{ recording: JSON.stringify({ branches: [{ actions: [] }] }) }] });
           change.oncomplete = () => {
             asked.result.close();
             resolve(null);
@@ -640,8 +645,10 @@ test('old sessions are dropped', async () => {
       }),
   );
   await reload();
-  await expect.poll(async () => (await stored(page)).length).toBe(21);
-  await expect.poll(async () => (await stored(page)).filter(({ key }) => key.startsWith('old'))).toEqual([]);
+  await expect
+    .poll(async () => (await stored(page)).flatMap(({ key }) => (key.startsWith('old') ? key : [])))
+    .toEqual(['old with a draft', 'old with an action']);
+  await expect(stored(page)).resolves.toHaveLength(23);
 });
 
 test('an article keeps nothing', async () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { linkChunks } from './chunks.js';
 import { addressIn, MAX_BYTES, sourceTags } from './format.js';
 
-/** As 0.1.9 writes it, without the figure. */
+/** The first version of the format, without the figure. */
 const FILE = `<!doctype html><html><meta name="raft-playground-file" content="1">
 <meta name="raft-playground-edit" content="%23loop%26script%3Dservers%2B3%250Aelect%2BS1"></html>`;
 

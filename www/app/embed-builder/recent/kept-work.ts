@@ -1,9 +1,10 @@
 // Decides what of the page's work is stored, and which stored post a posted run continues.
 
+import type { Restore } from '../../stored-list.js';
 import { addressOf, type Captioned, type Choices, choicesFor, defined, runIdIn } from '../choices.js';
 import { OpenItem, OpenText } from './open-item.js';
 import { type Item, recentWork } from './store.js';
-import { clearDrafts, draftOf, saveDraft } from './tab-drafts.js';
+import { deleteDraft, draftOf, saveDraft } from './tab-drafts.js';
 
 export class KeptWork {
   readonly #text = new OpenText();
@@ -79,13 +80,26 @@ export class KeptWork {
     return (stored ?? draft)?.content ?? '';
   }
 
-  /** Empties the list. The work that is shown returns to it with its next edit. Returns a function that undoes this. */
-  clear(): () => void {
-    const undo = recentWork.clear();
-    clearDrafts();
+  /** Deletes one item. If it is shown, it returns to the list with its next edit. */
+  delete(key: string): Restore {
+    const item = recentWork.items.find((one) => one.key === key);
+    if (item && draftOf(item.kind)?.content === item.content) deleteDraft(item.kind);
+    const restore = this.#afterDeletion(recentWork.delete(key));
+    // Work that did not fit may fit now.
+    for (const { writer } of this.#items) writer.retry();
+    return restore;
+  }
+
+  /** Empties the list. The work that is shown returns to it with its next edit. */
+  clear(): Restore {
+    for (const { kind } of this.#items) deleteDraft(kind);
+    return this.#afterDeletion(recentWork.clear());
+  }
+
+  #afterDeletion(restore: Restore): Restore {
     this.#reopen();
     return () => {
-      undo();
+      restore();
       this.#reopen();
     };
   }
@@ -95,7 +109,7 @@ export class KeptWork {
   }
 }
 
-/** Stores a draft that the list has never received, because 0.1.9 wrote it or storage was full. */
+/** Stores a draft that the list has never received, because it is older than the list or storage was full. */
 function restoreDraft(item: OpenItem): void {
   const draft = draftOf(item.kind);
   if (!draft?.isKept || draft.isSaved) return;

@@ -3,6 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Language } from '../../../src/i18n/index.js';
 import { describeAge } from '../../age.js';
+import type { Restore } from '../../stored-list.js';
+import { WorkList } from '../../work-list.js';
 import type { KeptWork } from './kept-work.js';
 import { type Item, recentWork } from './store.js';
 import { STRINGS } from './strings.js';
@@ -12,9 +14,15 @@ export interface RecentListHost {
   work: KeptWork;
   isShown(item: Item): boolean;
   open(item: Item): void;
+  /** Downloads the work that is shown. */
+  saveFile(): void;
   onChange(): void;
 }
 
+/** An item, or the key of a damaged record. */
+type Row = Item | string;
+
+const keyOf = (row: Row): string => (typeof row === 'string' ? row : row.key);
 const popover = (): HTMLElement => document.querySelector('#recent') as HTMLElement;
 const opener = (): HTMLElement => document.querySelector('[popovertarget="recent"]') as HTMLElement;
 
@@ -22,8 +30,15 @@ export class RecentList {
   readonly #host: RecentListHost;
   #offeredKey: string | undefined;
   #isOpen = false;
-  #notice: 'damaged' | 'gone' | 'cleared' | null = null;
-  #undoClear: (() => void) | null = null;
+  #notice: 'damaged' | 'gone' | 'deleted' | 'cleared' | null = null;
+  /** The deletions since the list was opened, the latest one last. */
+  #deletions: Restore[] = [];
+  readonly #rows = new WorkList<Row>({
+    id: 'recent-row',
+    opener: (row, language) => this.#opener(row, language),
+    delete: (row) => this.#afterDeletion('deleted', this.#host.work.delete(keyOf(row))),
+    redraw: () => this.#host.onChange(),
+  });
 
   constructor(host: RecentListHost) {
     this.#host = host;
@@ -44,6 +59,8 @@ export class RecentList {
     const t = STRINGS[language];
     const { work } = this.#host;
     const item = recentWork.items.find(({ key }) => key === this.#offeredKey);
+    const warning = html`<p>${t.notKept}
+      <button type="button" class="small" @click=${() => this.#host.saveFile()}>${t.saveFile}</button></p>`;
     return html`
       ${
         item && !this.#host.isShown(item)
@@ -52,7 +69,7 @@ export class RecentList {
             </button>`
           : nothing
       }
-      <div class="problems not-kept" role="status">${work.hasFailed ? html`<p>${t.notKept}</p>` : nothing}</div>`;
+      <div class="problems not-kept" role="status">${work.hasFailed ? warning : nothing}</div>`;
   }
 
   /** The button, and the list that it opens. */
@@ -67,32 +84,34 @@ export class RecentList {
 
   #content(language: Language): TemplateResult {
     const t = STRINGS[language];
-    const { items, damaged } = recentWork;
-    const row = (key: string, title: string, detail = '', isShown = false) => html`
-      <li><button type="button" aria-current=${isShown} @click=${() => this.#choose(key)}>
-        <span>${title}</span> <small>${detail}</small>
-      </button></li>`;
-    const rows = [
-      ...items.map((item) => {
-        const { title, detail } = summaryOf(item, t);
-        return row(item.key, title, `${detail} · ${describeAge(item.at, language)}`, this.#host.isShown(item));
-      }),
-      ...damaged.map((key) => row(key, t.unreadable)),
-    ];
+    const rows = [...recentWork.items, ...recentWork.damaged];
     const message = this.#notice ?? (rows.length === 0 ? 'empty' : null);
-    // Undo is the same button as Clear list, so that it keeps the focus.
     return html`
-      ${rows.length > 0 ? html`<ul aria-label=${t.recent}>${rows}</ul>` : nothing}
+      ${this.#rows.view(rows, language)}
       <footer>
         <p role="status" class=${message ?? ''}>${message ? t[message] : nothing}</p>
-        <button type="button" class="small" ?hidden=${rows.length === 0 && !this.#undoClear}
-          @click=${() => this.#clearOrUndo()}>${this.#undoClear ? t.undo : t.clear}</button>
+        <button type="button" class="small undo" ?hidden=${this.#deletions.length === 0} @click=${() => this.#undo()}>${t.undo}</button>
+        <button type="button" class="small" ?disabled=${rows.length === 0}
+          @click=${() => this.#afterDeletion('cleared', this.#host.work.clear())}>${t.clear}</button>
       </footer>`;
+  }
+
+  #opener(row: Row, language: Language): TemplateResult {
+    const t = STRINGS[language];
+    const button = (title: string, detail = '', isShown = false) => html`
+      <button type="button" aria-current=${isShown} @click=${() => this.#choose(keyOf(row))}>
+        <span>${title}</span> <small>${detail}</small>
+      </button>`;
+    if (typeof row === 'string') return button(t.unreadable);
+    const { title, detail } = summaryOf(row, t);
+    return button(title, `${detail} · ${describeAge(row.at, language)}`, this.#host.isShown(row));
   }
 
   readonly #onToggle = ({ newState }: ToggleEvent): void => {
     this.#isOpen = newState === 'open';
-    this.#notice = this.#undoClear = null;
+    this.#notice = null;
+    this.#deletions = [];
+    this.#rows.collapse();
     if (this.#isOpen) {
       // Other tabs may have changed the list.
       recentWork.refresh();
@@ -118,11 +137,17 @@ export class RecentList {
     if (!this.#host.isShown(item)) this.#host.open(item);
   }
 
-  #clearOrUndo(): void {
-    const undo = this.#undoClear;
-    undo?.();
-    this.#undoClear = undo ? null : this.#host.work.clear();
-    this.#notice = undo ? null : 'cleared';
+  #afterDeletion(notice: 'deleted' | 'cleared', restore: Restore): void {
+    this.#deletions.push(restore);
+    this.#notice = notice;
     this.#host.onChange();
+    popover().querySelector<HTMLElement>('.undo')?.focus();
+  }
+
+  #undo(): void {
+    this.#deletions.pop()?.();
+    this.#notice = null;
+    this.#host.onChange();
+    if (this.#deletions.length === 0) popover().querySelector<HTMLElement>('li button')?.focus();
   }
 }

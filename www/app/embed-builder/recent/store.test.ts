@@ -1,5 +1,4 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { MAX_AGE_MS, MAX_ITEMS } from '../../stored-list.js';
 import { examplesIn } from '../text/examples.js';
 import { type OpenItem, OpenText } from './open-item.js';
 import { MAX_LENGTH, recentWork } from './store.js';
@@ -9,6 +8,7 @@ import { summaryOf } from './summary.js';
 const PREFIX = 'raft-playground-embed-recent ';
 const STORY = 'servers 3\nelect S2\n> My first story.';
 const OTHER = 'servers 5\ncrash S1\n> Another one.';
+const TEN_YEARS_MS = 3_650 * 24 * 3_600_000;
 let records: Record<string, string>;
 let events: EventTarget;
 const methods = {
@@ -115,11 +115,30 @@ test('leaving stores an edit that has failed, and only once', () => {
   }
 });
 
-test('the oldest items go when there are too many, or when they expire', () => {
-  for (let i = 0; i <= MAX_ITEMS; i++) type(page(), `${i}`);
-  expect([Object.keys(records).length, texts().at(-1)]).toEqual([MAX_ITEMS, '1']);
-  vi.advanceTimersByTime(MAX_AGE_MS);
-  expect([texts(), Object.keys(records).length]).toEqual([[`${MAX_ITEMS}`], 1]);
+test('items stay, however many and however old they are', () => {
+  const typed = Array.from({ length: 50 }, (_, i) => `${i}`);
+  for (const text of typed) type(page(), text);
+  vi.advanceTimersByTime(TEN_YEARS_MS);
+  expect(texts()).toEqual(typed.toReversed());
+});
+
+test('an edit parses only its own record, however long the list is', () => {
+  for (let at = 0; at < 1_000; at++)
+    localStorage.setItem(PREFIX + at, JSON.stringify({ version: 1, kind: 'text', content: `${at}`, at }));
+  const item = page();
+  recentWork.refresh();
+  const parse = vi.spyOn(JSON, 'parse');
+  type(item, STORY);
+  expect(parse).toHaveBeenCalledTimes(1);
+  parse.mockRestore();
+});
+
+test('one item can be deleted alone, and put back', () => {
+  for (const text of ['a', 'b', 'c']) type(page(), text);
+  const restore = recentWork.delete(String(recentWork.items[1]?.key));
+  expect(texts()).toEqual(['c', 'a']);
+  restore();
+  expect(texts()).toEqual(['c', 'b', 'a']);
 });
 
 test('an edit that does not fit fails, and removes nothing', () => {
@@ -139,10 +158,10 @@ test.for([
   '{"version":1,"kind":"text","content":"a","at":1,"options":null}',
   '{"version":1,"kind":"text","content":"a","at":1,"options":{"show":1}}',
   '{"version":1,"kind":"post","content":"a","at":1}',
-])('the record %j is damaged, and takes the place of no other', (record) => {
+])('the record %j is damaged, and affects no other', (record) => {
   localStorage.setItem(`${PREFIX}bad`, record);
-  for (let i = 0; i < MAX_ITEMS; i++) type(page(), `${i}`);
-  expect([recentWork.damaged, texts().length]).toEqual([[`${PREFIX}bad`], MAX_ITEMS]);
+  type(page(), 'a');
+  expect([recentWork.damaged, texts()]).toEqual([[`${PREFIX}bad`], ['a']]);
 });
 
 test('clearing leaves other data alone, and can be undone', () => {

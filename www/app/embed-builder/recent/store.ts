@@ -2,7 +2,7 @@
 
 import { type Stored, StoredList } from '../../stored-list.js';
 
-/** Of all items, in characters. It leaves space for the code of the Build page, which shares the quota. */
+/** Of all items, in characters. Browsers allow about five million for the whole site. */
 export const MAX_LENGTH = 2_000_000;
 
 export interface Work {
@@ -23,6 +23,5 @@ export const recentWork = new StoredList<Work>({
     typeof content === 'string' &&
     (kind === 'text' || (kind === 'post' && content.startsWith('#'))) &&
     Object.values(options).every((value) => typeof value === 'string'),
-  isSame: (a, b) =>
-    a.kind === b.kind && a.content === b.content && JSON.stringify(a.options ?? {}) === JSON.stringify(b.options ?? {}),
+  identityOf: ({ kind, content, options = {} }) => JSON.stringify([kind, content, options]),
 });

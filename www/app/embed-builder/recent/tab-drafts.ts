@@ -11,7 +11,7 @@ export interface TabDraft {
   content: string;
   /** The page's address at the time. It has the text only after a pause in typing, and only while the source is the text. */
   address: unknown;
-  /** It belongs in the list of recent work. A draft of 0.1.9 does not say, and counts as kept. */
+  /** It belongs in the list of recent work. A stored draft without this field counts as kept. */
   isKept: boolean;
   /** The list has received it, so only a new edit stores it again. */
   isSaved: boolean;
@@ -26,14 +26,14 @@ export function draftOf(kind: Work['kind']): TabDraft | null {
   return typeof content === 'string' ? { content, address, isKept: isKept !== false, isSaved: isSaved === true } : null;
 }
 
-export function clearDrafts(): void {
-  for (const key of Object.values(KEYS)) write(key, null);
+export function deleteDraft(kind: Work['kind']): void {
+  write(KEYS[kind], null);
 }
 
 function read(key: string): Record<string, unknown> {
   try {
     const stored = sessionStorage.getItem(key) ?? '{}';
-    // 0.1.9 stored a post as its bare address.
+    // A stored post may be a bare address.
     return stored.startsWith('#') ? { hash: stored } : Object(JSON.parse(stored));
   } catch {
     return {};

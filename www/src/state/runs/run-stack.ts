@@ -53,6 +53,7 @@ export class RunStack {
       {
         origin: () => this.#loading.origin,
         stacked: (run) => this.#toStackedRun(run, 'restart'),
+        isModified: (run) => this.#isModified(run),
         push: (stacked) => (this.#isDisposed ? stacked.run.dispose() : this.#push(stacked)),
         show: ({ run, source, view }) => this.#loader.show(run, source, view),
       },

@@ -3,23 +3,18 @@
 // The database `raft-playground-runs` holds each run in the session's form, and a summary apart from it. A read before the
 // write would lose the save on leaving, so new work takes a fresh key, and the same transaction deletes the key that was last
 // read or written. A new position alone rewrites the run and not its summary, so it lists no deleted run again. A run's id
-// never changes, and ties it to its post. A tab of 0.1.10 keeps writing under one key, so its run moves to a fresh key when
-// another tab opens it.
+// never changes, and ties it to its post.
 
 import type { Run } from '../../engine/run.js';
 import type { Source } from '../sources/source.js';
 import type { StoredSession } from './session.js';
 
-/** A line that stays until the user dismisses it, or until it does not apply. */
-export interface Banner {
-  text: string;
-  dismiss(): void;
-}
-
 /** A line that offers to continue an earlier run. */
-export interface Offer extends Banner {
+export interface Offer {
+  text: string;
   label: string;
   accept(): void;
+  dismiss(): void;
 }
 
 export interface RecentRuns {
@@ -29,8 +24,6 @@ export interface RecentRuns {
   readonly paths: readonly string[];
   /** Reading it subscribes to it, as with a signal. */
   readonly offer: Offer | null;
-  /** Says that saving fails. Reading it subscribes to it too. */
-  readonly warning: Banner | null;
   /** The id of a run. Undo, branches and a reload keep it. */
   idOf(run: Run): string;
   /** What the session stores with a run. */

@@ -1,3 +1,4 @@
+import { untracked } from '@preact/signals-core';
 import type { Run } from '../../engine/run.js';
 import { withPanelWords } from '../../i18n/index.js';
 import type { AuthorNotes } from '../author-state.js';
@@ -9,6 +10,7 @@ import type { StackedRun } from '../ui-state.js';
 import type { RecentRuns } from './recent-runs.js';
 import { buildSession, originKey, originOf, type Session, type StoredRun, storedRunOf } from './session.js';
 import type { SessionStore } from './session-store.js';
+import { StorageWarning } from './storage-warning.js';
 import { readTab } from './tab.js';
 
 /** The functions of the run stack that the session loader calls. */
@@ -16,6 +18,8 @@ interface StackAccess {
   /** What the page asked for. */
   origin(): Source;
   stacked(run: Run): StackedRun;
+  /** Whether the user has made something in the run. */
+  isModified(run: Run): boolean;
   push(stacked: StackedRun): void;
   show(shown: Pick<StackedRun, 'run' | 'source' | 'view'>): void;
 }
@@ -24,6 +28,7 @@ interface StackAccess {
 export class SessionLoader {
   /** A stored session that could not be restored yet, because a download failed. */
   unrestored: { name: string; source: Source; isRetrying: boolean } | null = null;
+  readonly warning = new StorageWarning();
   readonly #store: Store;
   readonly #runs: StackAccess;
   readonly #recent: RecentRuns | null;
@@ -34,7 +39,9 @@ export class SessionLoader {
   #draft: AuthorNotes | null = null;
   /** Storage has not answered, so the stored session stays as it is and no other is stored. */
   #isUnread = false;
-  /** Runs that the user has been told are too long to be stored. */
+  /** The session cannot be written. */
+  #isRefused = false;
+  /** Runs on the stack that the user has been told are too long to be stored. */
   readonly #warned = new WeakSet<Run>();
 
   constructor(store: Store, runs: StackAccess, recent: RecentRuns | null) {
@@ -64,6 +71,7 @@ export class SessionLoader {
   scheduleSave(): void {
     this.#storage?.scheduleSave();
     this.#recent?.onChange();
+    this.#updateWarning();
   }
 
   /** Deletes the stored session, unless that is waiting to be restored. */
@@ -99,15 +107,31 @@ export class SessionLoader {
   /** Downloads the code that stores sessions, and starts storing under this name. */
   #openStorage(name: string): void {
     if (this.#openingStorage) return;
+    const onWrite = (isStored: boolean) => {
+      this.#isRefused = !isStored;
+      this.#updateWarning();
+    };
     const opening = import('./session-store.js')
-      .then(({ SessionStore }) => SessionStore.open(name, () => this.#sessionToStore(), this.#recent))
+      .then(({ SessionStore }) =>
+        SessionStore.open(name, { read: () => this.#sessionToStore(), onWrite }, this.#recent),
+      )
       .catch(() => null);
     this.#openingStorage = opening;
     void opening.then((storage) => {
       if (this.#openingStorage !== opening) return;
       this.#storage = storage;
+      this.#isRefused = storage === null;
       this.scheduleSave();
     });
+  }
+
+  /** On the site, work is kept by the list of recent runs, which reports its own failures. */
+  #updateWarning(): void {
+    if (this.#recent) return;
+    const lacksList = this.#store.workbench.stack.loadingRecent !== undefined;
+    const hasWork = () => untracked(() => this.#store.run !== null && this.#runs.isModified(this.#store.run));
+    if (lacksList) this.warning.set('notLoaded', hasWork());
+    else this.warning.set('refused', this.#isRefused && hasWork());
   }
 
   async #take(): Promise<Session | null> {
@@ -143,15 +167,16 @@ export class SessionLoader {
     // Writing would overwrite the session that is waiting to be restored.
     if (!run || this.unrestored) return null;
     const { session, tooLong } = buildSession(store, this.#runs.origin(), this.#runs.stacked(run));
-    const fresh = tooLong.filter((one) => !this.#warned.has(one));
+    this.warning.set('tooLong', tooLong.includes(run));
+    const fresh = tooLong.filter((one) => one !== run && !this.#warned.has(one));
     for (const one of fresh) this.#warned.add(one);
     const { draft, text, isRecording } = session.author ?? {};
     if (this.#draft && !draft && text == null && !isRecording) session.author = this.#draft;
-    if (fresh.length > 0) this.#sayAboutSession(fresh.includes(run) ? 'tooLongToKeep' : 'leftTooLongToKeep');
+    if (fresh.length > 0) this.#sayAboutSession('leftTooLongToKeep');
     return session;
   }
 
-  #sayAboutSession(what: 'tooLongToKeep' | 'leftTooLongToKeep' | 'restarted' | 'notRestored'): void {
+  #sayAboutSession(what: 'leftTooLongToKeep' | 'restarted' | 'notRestored'): void {
     void this.#store.report(withPanelWords(this.#store.t).then(({ share }) => share[what]));
   }
 

@@ -4,6 +4,7 @@
 
 import type { DBSchema, IDBPObjectStore } from 'idb';
 import { Connection, StorageTimeoutError, withTimeout } from './connection.js';
+import { holdsOnlyCopy } from './only-copy.js';
 import type { RecentRuns } from './recent-runs.js';
 import { SaveScheduler } from './save-scheduler.js';
 import type { Session, StoredRun, StoredSession } from './session.js';
@@ -11,10 +12,18 @@ import { claimTabId, watchStale } from './tab-claim.js';
 
 /** Elements of earlier releases on the same origin open version 1 of this database, so it must stay at that version. */
 const DATABASE = 'raft-playground';
-/** How many sessions of other tabs are kept. The most recent ones stay. */
-const MAX_SESSIONS = 20;
-/** Older sessions are dropped. */
-export const MAX_AGE_MS = 30 * 24 * 3_600_000;
+/** The newest sessions of other tabs always stay, because those tabs may still be open. */
+const KEPT_SESSIONS = 20;
+/** A page load examines this many of the older sessions, so that its cost does not grow with the number that stay. */
+const EXAMINED_SESSIONS = 10;
+
+/** What a store needs from its playground. */
+export interface SessionHost {
+  /** The session to store. */
+  read(): Session | null;
+  /** Called after each attempt to store it. */
+  onWrite(isStored: boolean): void;
+}
 
 interface SessionRecord extends StoredSession {
   /** The author's draft as JSON, because cloning the objects of a long script is slow. */
@@ -39,27 +48,26 @@ export class SessionStore {
   readonly #key: string;
   /** Where the session may be, in order of preference. */
   readonly #keys: string[];
-  readonly #read: () => Session | null;
+  readonly #host: SessionHost;
   /** The latest session that was to be written. */
   #latest: Session | null = null;
 
-  private constructor(keys: string[], read: () => Session | null) {
+  private constructor(keys: string[], host: SessionHost) {
     this.#key = keys[0] as string;
     this.#keys = [...new Set(keys)];
-    this.#read = read;
+    this.#host = host;
   }
 
   /**
-   * `name` tells the playgrounds of a page apart, and `read` returns the session to store. Resolves to `null` if
-   * storage is unavailable. If it does not answer in time, a new tab begins to store when it does. In any other tab,
-   * nothing is written and `take` rejects.
+   * `name` tells the playgrounds of a page apart. Resolves to `null` if storage is unavailable. If it does not answer in
+   * time, a new tab begins to store when it does. In any other tab, nothing is written and `take` rejects.
    */
-  static async open(name: string, read: () => Session | null, site?: RecentRuns | null): Promise<SessionStore | null> {
+  static async open(name: string, host: SessionHost, site?: RecentRuns | null): Promise<SessionStore | null> {
     const paths = site?.paths ?? [location.pathname];
     try {
       const { own, cameFrom, isNew } = await claimTabId();
       const keys = [own, cameFrom].flatMap((tab) => paths.map((path) => `${tab} ${path} ${name}`));
-      const storage = new SessionStore(keys, read);
+      const storage = new SessionStore(keys, host);
       storage.#hasUnread = !isNew;
       try {
         watchStale(`${paths[0]} ${name}`, storage.#disposal.signal, () => {
@@ -74,7 +82,7 @@ export class SessionStore {
         if (!isSilent || !isNew) storage.dispose();
         return isSilent ? storage : null;
       }
-      void storage.#dropOld().catch(() => {});
+      void storage.#dropExpendable().catch(() => {});
       return storage;
     } catch {
       return null;
@@ -124,13 +132,17 @@ export class SessionStore {
   }
 
   #write(): void {
+    if (!this.#connection.db) this.#host.onWrite(false);
     if (!this.#connection.db || this.#hasUnread) return;
-    const session = this.#read();
+    const session = this.#host.read();
     this.#latest = session;
     if (!session) return;
     this.#put(session)
       .catch(() => Promise.all(session.runs.map(replaceBlobs)).then(() => this.#put(session)))
-      .catch(() => {});
+      .then(
+        () => this.#host.onWrite(true),
+        () => this.#host.onWrite(false),
+      );
   }
 
   async #put(session: Session): Promise<void> {
@@ -142,27 +154,26 @@ export class SessionStore {
     await Promise.all([put, change.done]);
   }
 
-  /** Uses no cursor, because its transaction would stay open if the user left the page meanwhile. */
-  async #dropOld(): Promise<void> {
+  /**
+   * Deletes old sessions of other tabs, unless they hold the only copy of the user's work. It uses no cursor, because that
+   * transaction would stay open if the user left the page meanwhile.
+   */
+  async #dropExpendable(): Promise<void> {
     const { db } = this.#connection;
     if (!db) return;
     const reading = db.transaction('sessions');
-    const byAge = reading.store.index('at');
-    const keys = Promise.all([
-      byAge.getAllKeys(),
-      byAge.getAllKeys(IDBKeyRange.lowerBound(Date.now() - MAX_AGE_MS)),
-      reading.done,
-    ]);
+    const byAge = Promise.all([reading.store.index('at').getAllKeys(), reading.done]);
     reading.commit();
-    const [all, recent] = await keys;
-    const isOther = (key: string) => !this.#keys.includes(key);
-    const kept = recent.filter(isOther).slice(-MAX_SESSIONS);
-    const dropped = all.filter((key) => isOther(key) && !kept.includes(key));
-    if (dropped.length === 0) return;
-    const change = db.transaction('sessions', 'readwrite');
-    const deletions = dropped.map((key) => change.store.delete(key));
-    change.commit();
-    await Promise.all([...deletions, change.done]);
+    const others = (await byAge)[0].filter((key) => !this.#keys.includes(key));
+    const examined = others.slice(0, -KEPT_SESSIONS).slice(-EXAMINED_SESSIONS);
+    if (examined.length === 0) return;
+    for await (const session of readSessions((key) => examined.includes(key))) {
+      if (await holdsOnlyCopy(session)) continue;
+      const change = db.transaction('sessions', 'readwrite');
+      const deletion = change.store.delete(session.key);
+      change.commit();
+      await Promise.all([deletion, change.done]);
+    }
   }
 }
 

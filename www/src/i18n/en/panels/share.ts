@@ -81,7 +81,6 @@ export const share = {
   embedField: 'HTML to embed this run',
   copyEmbed: 'Copy HTML',
   embedCopied: 'HTML copied.',
-  tooLongToKeep: 'This run is too long to restore after a reload. Save it as a file under Share.',
   leftTooLongToKeep:
     'Your previous run is too long to restore after a reload. Go back to it and save it as a file under Share.',
   notRestored: 'Your last run could not be restored: browser storage did not respond. Reload to try again.',

@@ -10,6 +10,14 @@ export const toolbar = {
     write: (server: string): string => `Write\nto ${server}`,
     read: (server: string): string => `Read\nat ${server}`,
   },
+  /** The warning above the timeline, by its reason. */
+  notKept: {
+    refused: 'Your work is not being kept: browser storage is full, blocked or not responding.',
+    tooLong: 'Your work is not being kept: this run is too long for browser storage.',
+    notLoaded: 'Your work is not being kept: a part of this page could not be loaded.',
+    otherDesign: 'Your work is not being kept: only runs of Raft are stored.',
+  },
+  saveFile: 'Save as a file',
   partitionHint: 'Cut the leader off from the majority',
   healHint: 'Reconnect all links (H)',
   step: (step: number): string => `Step ${step}`,

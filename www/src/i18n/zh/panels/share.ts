@@ -69,7 +69,6 @@ export const share: PanelWords['share'] = {
   embedField: '嵌入这次运行的 HTML',
   copyEmbed: '复制 HTML',
   embedCopied: 'HTML 已复制。',
-  tooLongToKeep: '这次运行太长，刷新页面后无法保留。请在“分享”中把它保存为文件。',
   leftTooLongToKeep: '上一次运行太长，刷新页面后无法保留。请返回该运行，在“分享”中保存为文件。',
   notRestored: '浏览器存储没有响应，未能恢复上次的运行，可刷新页面重试。',
   restarted: '运行太长，未能保存，已从头开始。其他内容均已恢复。',

@@ -8,6 +8,13 @@ export const toolbar: Strings['toolbar'] = {
   writeHint: (key, value) => `写入 ${key} = ${value}`,
   read: '读取',
   withTarget: { write: (server) => `向 ${server}\n写入`, read: (server) => `从 ${server}\n读取` },
+  notKept: {
+    refused: '浏览器存储已满、被禁用或没有响应，你的操作不会被保存。',
+    tooLong: '这次运行太长，浏览器存不下，你的操作不会被保存。',
+    notLoaded: '页面的一部分未能加载，你的操作不会被保存。',
+    otherDesign: '浏览器只保存 Raft 的运行，你在这里的操作不会被保存。',
+  },
+  saveFile: '保存为文件',
   partitionHint: '把 Leader 与多数派隔开',
   healHint: '恢复所有链路（H）',
   step: (step: number): string => `第 ${step} 步`,
