@@ -1,5 +1,6 @@
 // Reads the command line.
 
+import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { UsageError } from './input.mjs';
 
@@ -42,25 +43,26 @@ export async function findCommand(args, names, load) {
 /**
  * Says what is wrong with arguments that name no command.
  *
- * @type {(args: string[], names: string[]) => UsageError}
+ * @type {(args: string[], names: string[]) => Promise<UsageError>}
  */
-export function missingCommand(args, names) {
+export async function missingCommand(args, names) {
   const [first] = args;
   if (first === undefined) return new UsageError('no command given');
   // After an option, any word may be its value or the command.
   const words = first.startsWith('-') ? args.filter((arg) => !arg.startsWith('-')) : [first];
-  const word = words.find((one) => nearest(one, names)) ?? words[0];
-  if (word !== undefined) return new UsageError(`unknown command "${word}"${hint(word, names)}`);
-  return new UsageError(`no command given before ${first}${hint(first, ['--help', '--version'])}`);
+  const guesses = await Promise.all(words.map((one) => nearest(one, names)));
+  const word = words.find((_, at) => guesses[at]) ?? words[0];
+  if (word !== undefined) return new UsageError(`unknown command "${word}"${await hint(word, names)}`);
+  return new UsageError(`no command given before ${first}${await hint(first, ['--help', '--version'])}`);
 }
 
 /**
  * @param {string[]} args
  * @param {string} name
  * @param {Command} command
- * @returns {{ operand: string, values: Record<string, string | boolean> }}
+ * @returns {Promise<{ operand: string, values: Record<string, string | boolean> }>}
  */
-export function readArguments(args, name, { operand: expected, options }) {
+export async function readArguments(args, name, { operand: expected, options }) {
   /** @type {Record<string, string | boolean>} */
   const values = {};
   /** @type {string[]} */
@@ -73,7 +75,7 @@ export function readArguments(args, name, { operand: expected, options }) {
       // The parser takes `-run` for three options.
       const typed = (args[token.index] ?? rawName).replace(/=.*/s, '');
       const known = [...Object.keys(options), 'help', 'version'].map((option) => `--${option}`);
-      throw new UsageError(`${name} has no option ${typed}${hint(typed, known)}`);
+      throw new UsageError(`${name} has no option ${typed}${await hint(typed, known)}`);
     }
     const takes = options[token.name]?.value;
     if (!takes && value !== undefined) throw new UsageError(`${rawName} takes no value`);
@@ -100,38 +102,24 @@ function tokensOf(args, options) {
   return parseArgs({ args, options: types, strict: false, tokens: true }).tokens;
 }
 
-/** @type {(typed: string, names: string[]) => string} */
-function hint(typed, names) {
-  const name = nearest(typed, names);
+/** @type {(typed: string, names: string[]) => Promise<string>} */
+async function hint(typed, names) {
+  const name = await nearest(typed, names);
   return name ? ` (the nearest is ${name})` : '';
 }
 
 /**
- * A name that was typed in part or with an ending, or else with one wrong letter. Undefined if none is that close.
+ * The command or option that was probably meant. Dashes do not count, and one letter is enough, as in `-o`.
+ * A checkout that has not been built suggests nothing.
  *
- * @type {(typed: string, names: string[]) => string | undefined}
+ * @type {(typed: string, names: string[]) => Promise<string | undefined>}
  */
-function nearest(typed, names) {
-  const word = typed.toLowerCase().replace(/^-+/, '--');
-  const sorted = [...names].sort((a, b) => distance(word, a) - distance(word, b));
-  return (
-    sorted.find((name) => name.startsWith(word) || word.startsWith(name) || name.endsWith(`-${word}`)) ??
-    sorted.find((name) => distance(word, name) <= 2)
-  );
-}
-
-/**
- * The number of insertions and deletions between two words.
- *
- * @type {(a: string, b: string) => number}
- */
-function distance(a, b) {
-  let common = Array(b.length + 1).fill(0);
-  for (const letter of a) {
-    const next = [0];
-    for (let i = 0; i < b.length; i++)
-      next.push(b[i] === letter ? common[i] + 1 : Math.max(next[i] ?? 0, common[i + 1]));
-    common = next;
-  }
-  return a.length + b.length - 2 * common[b.length];
+async function nearest(typed, names) {
+  const built = new URL('../dist/recorder.js', import.meta.url);
+  if (!existsSync(built)) return undefined;
+  /** @type {typeof import('../www/src/publish/markdown/recorder.js')} */
+  const { nearestName } = await import(built.href);
+  const withoutDashes = (/** @type {string} */ word) => word.replace(/^-+/, '');
+  const meant = nearestName(withoutDashes(typed), names.map(withoutDashes), 1);
+  return names.find((name) => withoutDashes(name) === meant);
 }

@@ -62,11 +62,11 @@ async function main() {
   name = await findCommand(args, Object.keys(COMMANDS), load);
   if (name === undefined) {
     if (wantsHelp) return HELP;
-    throw missingCommand(args, Object.keys(COMMANDS));
+    throw await missingCommand(args, Object.keys(COMMANDS));
   }
   const command = await load(name);
   if (wantsHelp) return helpOf(name, command);
-  const { operand, values } = readArguments(args, name, command);
+  const { operand, values } = await readArguments(args, name, command);
   return command.run(operand, values);
 }
 

@@ -38,7 +38,9 @@ export function parseFigure({ search, hash }: { search: string; hash: string }):
   const link = /^v\d+:/.test(parts[0] ?? '') ? parts.splice(0, 1) : [];
   const figure: Figure = { attributes: {} };
   const errors: RaftError[] = [];
-  const query = [...new URLSearchParams(search)].filter(([name]) => nearestOption(name) || LINK_PARTS.includes(name));
+  const query = [...new URLSearchParams(search)].filter(
+    ([name]) => closestName(name, OPTIONS) || LINK_PARTS.includes(name),
+  );
   for (const [name, value] of [...query, ...new URLSearchParams(parts.join('&'))]) {
     if (link.length > 0 && LINK_PARTS.includes(name)) link.push(pair(name, value));
     else if (!OPTIONS.includes(name)) errors.push(unknownOption(name));
@@ -70,14 +72,8 @@ function pair(name: string, value: string): string {
   return value === '' ? name : String(new URLSearchParams({ [name]: value }));
 }
 
-function nearestOption(name: string): string | undefined {
-  // In a short name, two swapped letters are too many edits for `closestName`.
-  const letters = (word: string) => [...word].sort().join('');
-  return closestName(name, OPTIONS) ?? OPTIONS.find((option) => letters(option) === letters(name));
-}
-
 function unknownOption(name: string): RaftError {
-  const suggestion = nearestOption(name);
+  const suggestion = closestName(name, OPTIONS);
   const hint = suggestion ? `did you mean "${suggestion}"?` : `the options are ${OPTIONS.join(', ')}`;
   const message = `there is no option ${JSON.stringify(name.slice(0, 40))}; ${hint}`;
   return new RaftError('unknownOption', message, { name, suggestion });

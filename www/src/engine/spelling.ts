@@ -1,4 +1,8 @@
+// Finds the name that a user probably meant.
+
 const MAX_EDITS = 3;
+/** A shorter fragment would match too many names. */
+const MIN_FRAGMENT = 3;
 
 /** The name that `typed` is most likely a misspelling of, if any is close enough. */
 export function closestName(typed: string, names: readonly string[]): string | undefined {
@@ -12,8 +16,18 @@ export function closestName(typed: string, names: readonly string[]): string | u
       limit = edits - 1;
     }
   }
-  return closest;
+  // A short word may have no edit to spare for two swapped letters.
+  return closest ?? names.find((name) => name.length === typed.length && sortedLetters(name) === sortedLetters(typed));
 }
+
+/** Like {@link closestName}, but also for a name that was typed in part, or with an ending. */
+export function nearestName(typed: string, names: readonly string[], minFragment = MIN_FRAGMENT): string | undefined {
+  const startsWordOf = (fragment: string, whole: string): boolean =>
+    fragment.length >= minFragment && `-${whole.toLowerCase()}`.includes(`-${fragment.toLowerCase()}`);
+  return closestName(typed, names) ?? names.find((name) => startsWordOf(typed, name) || startsWordOf(name, typed));
+}
+
+const sortedLetters = (word: string): string => [...word].sort().join('');
 
 /** The number of insertions, deletions, replacements and swaps of neighbours that turn `a` into `b`. */
 function editDistance(a: string, b: string): number {

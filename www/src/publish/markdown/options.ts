@@ -1,8 +1,9 @@
 // Mistakes in the option lines of a text.
 
 import { failureOf } from '../../engine/error.js';
+import { nearestName } from '../../engine/spelling.js';
 import { optionsIn } from '../../model/text-form/options.js';
-import { inLine, nearest } from '../../model/text-form/parser/line.js';
+import { inLine } from '../../model/text-form/parser/line.js';
 import { textError } from '../../model/text-form/reasons.js';
 import type { Attributes } from './markup.js';
 
@@ -27,7 +28,7 @@ export function checkOptions(options: Attributes): void {
   const refuse = (option: string, word: string, valid: string[]) =>
     textError(
       'unexpectedWord',
-      { word, example: `${option} ${valid[0]}`, suggestion: nearest(word, valid) },
+      { word, example: `${option} ${valid[0]}`, suggestion: nearestName(word, valid) },
       { option },
     );
   for (const [option, choices] of Object.entries(CHOICES)) {

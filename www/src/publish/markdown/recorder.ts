@@ -15,6 +15,7 @@ import { inFile } from './place.js';
 import { progressLines } from './progress.js';
 
 export { decodeText } from '../../engine/formats/decode.js';
+export { nearestName } from '../../engine/spelling.js';
 export { markup } from './markup.js';
 export { figureWarnings, warningsIn } from './warnings.js';
 

@@ -1,4 +1,4 @@
-import { closestName } from '../../engine/spelling.js';
+import { nearestName } from '../../engine/spelling.js';
 import type { Lesson } from '../../model/lessons/lesson.js';
 import { pageError } from '../../model/reasons.js';
 import { loadModule } from '../failure.js';
@@ -10,8 +10,6 @@ const LESSONS = import.meta.glob<Lesson>('../../../../content/lessons/*.yaml', {
 
 /** The scenarios of designs other than Raft, which `<raft-contrast>` shows. */
 const BASELINES = ['async-primary', 'read-write-quorums', 'write-all'];
-/** The shortest input that is matched as part of a name. A shorter one would match too many names. */
-const MIN_FRAGMENT = 3;
 
 const loaders = new Map(Object.entries(FILES).map(([path, load]) => [path.replace(/^.*\/|\.json$/g, ''), load]));
 
@@ -41,13 +39,5 @@ export async function lessonOf(name: string): Promise<Lesson | null> {
 function load(name: string): Promise<string> {
   const loader = loaders.get(name);
   if (loader) return loadModule(loader());
-  throw pageError('noSuchScenario', { name, suggestion: nearestName(name) });
-}
-
-/** The name that `typed` is a misspelling of, or else one that contains it or that it contains. */
-function nearestName(typed: string): string | undefined {
-  const names = [...loaders.keys()].sort();
-  const fragment = typed.toLowerCase();
-  const overlaps = (name: string) => name.includes(fragment) || fragment.includes(name);
-  return closestName(typed, names) ?? (fragment.length >= MIN_FRAGMENT ? names.find(overlaps) : undefined);
+  throw pageError('noSuchScenario', { name, suggestion: nearestName(name, [...loaders.keys()].sort()) });
 }

@@ -1,6 +1,6 @@
 import { RULE_NAMES } from '../../../engine/catalog/names.js';
 import { type Arguments, type Failure, RaftError } from '../../../engine/error.js';
-import { closestName } from '../../../engine/spelling.js';
+import { nearestName } from '../../../engine/spelling.js';
 import type { RuleName } from '../../../engine.js';
 import { type TEXT_FORM, textError } from '../reasons.js';
 
@@ -26,13 +26,6 @@ export const RULES = new Map(RULE_NAMES.map((name) => [name.replace(/[A-Z]/g, '-
 export function inLine(line: number, failure: Failure, word?: string): RaftError {
   const details = { line, word, suggestion: failure.args?.suggestion };
   return new RaftError('invalidScenario', `line ${line}: ${failure.message}`, details, failure);
-}
-
-/** The name nearest to a word. Two swapped letters count as a near miss even in a short word. */
-export function nearest(word: string, names: readonly string[]): string | undefined {
-  const letters = (text: string) => [...text].sort().join('');
-  const isLike = (name: string) => letters(name) === letters(word) || (word.length > 2 && name.startsWith(word));
-  return closestName(word, names) ?? names.find(isLike);
 }
 
 /** Whether a line can give this name only in quotes. */
@@ -197,11 +190,11 @@ export class Line {
     const id = this.idOf(word);
     if (id !== undefined) return id;
     if (this.names.length > 0) {
-      const suggestion = nearest(word, [...this.names, 'leader']);
+      const suggestion = nearestName(word, [...this.names, 'leader']);
       throw this.error('notAName', { word, known: this.names.join(', '), suggestion });
     }
     const digits = /\d{1,2}/.exec(word);
-    const suggestion = digits ? `S${digits[0]}` : nearest(word.toLowerCase(), ['leader']);
+    const suggestion = digits ? `S${digits[0]}` : nearestName(word.toLowerCase(), ['leader']);
     throw this.error(suggestion ? 'notAServer' : 'undeclaredName', { word, suggestion });
   }
 
@@ -267,7 +260,7 @@ export class Line {
     const rule = RULE_NAMES.find((name) => name.toLowerCase() === letters);
     if (rule) return rule;
     const known = [...RULES.keys()];
-    const suggestion = nearest(word.toLowerCase(), known);
+    const suggestion = nearestName(word.toLowerCase(), known);
     if (suggestion) throw this.error('notARule', { word, suggestion });
     throw this.error('notAmongRules', { word, known: known.sort().join(', ') });
   }
@@ -276,7 +269,7 @@ export class Line {
   unexpected(expected: readonly string[] = []): RaftError {
     const word = this.written;
     if (word === undefined) return this.error('incompleteLine', { example: this.example });
-    return this.error('unexpectedWord', { word, example: this.example, suggestion: nearest(this.next, expected) });
+    return this.error('unexpectedWord', { word, example: this.example, suggestion: nearestName(this.next, expected) });
   }
 
   error<Reason extends keyof typeof TEXT_FORM>(

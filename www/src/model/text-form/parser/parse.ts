@@ -1,6 +1,7 @@
 // Reads the text form (docs/reference/text-form.md) into settings and statements.
 
 import { failureOf, RaftError } from '../../../engine/error.js';
+import { nearestName } from '../../../engine/spelling.js';
 import { allowWordsIn, checkAllow } from '../../figure/allow.js';
 import { HIDE_WORDS, hiddenOf, hideWordsIn } from '../../figure/hide.js';
 import { refuseAmbiguousOptions, refuseJoinedTerms, refuseWrappedCaptions } from '../advice/ambiguous-lines.js';
@@ -16,7 +17,7 @@ import type { Button, Command, Script, Settings } from '../script.js';
 import { isButtonLine } from './button-line.js';
 import { readButtons, refuseButtons } from './buttons.js';
 import { readCommand } from './commands.js';
-import { CAPTION, inLine, Line, nearest, TITLE } from './line.js';
+import { CAPTION, inLine, Line, TITLE } from './line.js';
 import { optionLines } from './option-lines.js';
 
 export const MAX_CHARACTERS = 20_000;
@@ -113,7 +114,7 @@ function checkHideLines(text: string, names: readonly string[]): void {
   for (const { line, value } of optionLines(text, 'hide')) {
     const word = hideWordsIn(value).find((one) => !hiddenOf(one, names));
     if (word === undefined) continue;
-    const suggestion = nearest(word, [...HIDE_WORDS, ...names.map((name) => name.replaceAll(' ', '_'))]);
+    const suggestion = nearestName(word, [...HIDE_WORDS, ...names.map((name) => name.replaceAll(' ', '_'))]);
     throw inLine(line, textError('cannotHide', { word, known: HIDE_WORDS.join(', '), suggestion }), word);
   }
 }

@@ -1,7 +1,8 @@
 // Reads `write`, `read` and `append`. Unlike other words, a key, a value and a label keep their brackets.
 
+import { closestName } from '../../../engine/spelling.js';
 import type { Request } from '../script.js';
-import { type Line, nearest, QUOTE } from './line.js';
+import { type Line, QUOTE } from './line.js';
 
 const DESTINATION = ['to', 'from', 'at', 'on', 'via'];
 const AFTER_LABEL = [...DESTINATION, 'as', 'nowait', '='];
@@ -52,7 +53,7 @@ export function readAppend(line: Line): Request {
   for (const word of words) refuseStrayQuote(line, word, label);
   // A misspelt `nowait` would become part of the label.
   const last = line.plain.slice(words.at(-1)?.from, label.end);
-  if (words.length > 1 && last.length > 4 && nearest(last, ['nowait']))
+  if (words.length > 1 && last.length > 4 && closestName(last, ['nowait']))
     throw line.error('unexpectedWord', { word: last, example: line.example, suggestion: 'nowait' });
   const key = words.length === 1 && STARTS_QUOTED.test(last) ? typed.slice(1, -1) : typed.replace(/\s+/g, ' ');
   return withClauses({ type: 'write', key, value: '', isLabel: true }, line);
