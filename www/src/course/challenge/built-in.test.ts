@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { testSample } from '../../../testing/sample.js';
 import { sampledInCi, sized } from '../../../testing/sized.js';
+import { Random } from '../exercises/random.js';
 import { Attempt } from './attempt.js';
 import { builtInProblems, playProblems } from './check.js';
 import { describeMove } from './describe.js';
@@ -68,11 +69,8 @@ test.for(sampledInCi(challenges, { stride: 4 }))(
   { tags: 'full' },
   async (challenge) => {
     const [wandering, replayed] = await Promise.all([Attempt.start(challenge), Attempt.start(challenge)]);
-    let seed = 1;
-    const random = (below: number) => {
-      seed = (seed * 48_271) % 2_147_483_647;
-      return seed % below;
-    };
+    const choices = new Random(1);
+    const random = (below: number) => choices.between(0, below - 1);
     for (let i = 0; i < RANDOM_MOVES && wandering.position.step < wandering.start.step + 3_000; i++) {
       const offered = wandering.offered();
       for (const move of offered)

@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { Random } from '../../course/exercises/random.js';
 import { Cluster, RaftError } from '../../engine.js';
 import { Breakpoints } from '../../state/breakpoints.js';
 import { Shadow } from './shadow.js';
@@ -40,11 +41,8 @@ test.for([1, 2])(
   async (seed) => {
     using cluster = await Cluster.create({ servers: 3, spares: 1, seed });
     const { breakpoints, hashes } = await follow(cluster);
-    let state = seed;
-    const below = (n: number) => {
-      state = (state * 48_271) % 2_147_483_647;
-      return state % n;
-    };
+    const random = new Random(seed);
+    const below = (limit: number) => random.between(0, limit - 1);
     const moves = [
       () => breakpoints.step(cluster),
       () => breakpoints.advance(cluster, cluster.frame().header.timeMs + below(900) / 7, 5),

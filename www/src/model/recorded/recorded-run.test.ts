@@ -5,6 +5,7 @@ import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { anyModule, sourceOf } from '../../../../tools/scripts/build/paths.mjs';
 import { sized } from '../../../testing/sized.js';
+import { Random } from '../../course/exercises/random.js';
 import { Cluster, RaftError } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
@@ -140,11 +141,8 @@ describe('seeded damage', () => {
     using cluster = await Cluster.fromScenario(base.runs().at(-1)?.scenario ?? base.scenario());
     cluster.runScript();
     const text = record(cluster, { moments: [{ number: 1, step: 0, timeMs: 0, text: { en: 'Start' } }] });
-    let state = seed;
-    const below = (n: number) => {
-      state = (state * 48_271) % 0x7fff_ffff;
-      return state % n;
-    };
+    const random = new Random(seed);
+    const below = (limit: number) => random.between(0, limit - 1);
     const pick = <T>(items: readonly T[]) => items[below(items.length)] as T;
     const places = placesIn(JSON.parse(text));
     const outcomes = { refused: 0, shown: 0 };

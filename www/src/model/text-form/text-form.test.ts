@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { testSample } from '../../../testing/sample.js';
+import { Random } from '../../course/exercises/random.js';
 import { type Cluster, RaftError } from '../../engine.js';
 import { chineseError } from '../../i18n/zh/errors.js';
 import type { Source } from '../../state/sources/source.js';
@@ -193,11 +194,8 @@ describe('errors', () => {
 
 /** Tries random texts, the same ones each time. */
 async function expectAnyTextToRunOrFail(rounds: number) {
-  let state = 28;
-  const below = (limit: number) => {
-    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return Math.floor((state / 2 ** 32) * limit);
-  };
+  const random = new Random(28);
+  const below = (limit: number) => random.between(0, limit - 1);
   const pick = (choices: string[]) => choices[below(choices.length)] ?? '';
   const noise = () => pick([...'|="“#>：中😀\0\t\u2028', '\ud800', '<b>', '__proto__', '-1', '1e99', 'S0', 'leader']);
   const LINES = (

@@ -1,18 +1,10 @@
 // Seeded random numbers and the hash of a run. Both use only integer arithmetic, so every JavaScript engine agrees.
 
-function scramble(value: number): number {
-  const a = Math.imul(value ^ (value >>> 16), 0x85eb_ca6b);
-  const b = Math.imul(a ^ (a >>> 13), 0xc2b2_ae35);
-  return (b ^ (b >>> 16)) >>> 0;
-}
+import { randomFrom, scramble, WEYL_STEP } from '../../../util/random.js';
 
 /** Numbers from 0 up to but not including 1. Different keys give unrelated sequences. */
 export function randomOf(...keys: number[]): () => number {
-  let state = keys.reduce((mixed, key) => scramble(mixed + 0x9e37_79b9) ^ key, 0);
-  return () => {
-    state = (state + 0x9e37_79b9) | 0;
-    return scramble(state) / 2 ** 32;
-  };
+  return randomFrom(keys.reduce((mixed, key) => scramble(mixed + WEYL_STEP) ^ key, 0));
 }
 
 /** Two 32-bit multiplicative hashes. It tells runs apart, and is not cryptographic. */
