@@ -23,15 +23,15 @@ const times = (count, make) => Array.from({ length: count }, (_, index) => make(
 
 /** @returns {Case[]} */
 export const behaviourCases = () => [
-  ...times(120, () => ({ kind: 'text', input: text(FIRST_LINES) })),
-  ...times(40, () => ({ kind: 'text', input: text([...FIRST_LINES.slice(0, 6), ...LATER_LINES]) })),
+  ...times(120, () => ({ kind: 'text', input: text(COMMON_LINES) })),
+  ...times(40, () => ({ kind: 'text', input: text([...COMMON_LINES.slice(0, 6), ...RARE_LINES]) })),
   ...LOG_NAMES.flatMap((names) => times(8, () => givenLogs(names))),
 ];
 
 /** Lines of the text form, for two different servers. @typedef {(a: string, b: string) => string} Lines */
 
-/** Stored results depend on the order and the length of both lists. @type {Lines[]} */
-const FIRST_LINES = [
+/** @type {Lines[]} */
+const COMMON_LINES = [
   () => `write x = ${below(100)}`,
   (a) => `elect ${a}`,
   (a) => `crash ${a}\nwrite y = "a b"\nrestart ${a}`,
@@ -51,7 +51,7 @@ const FIRST_LINES = [
 ];
 
 /** Further commands, which only some of the texts have. @type {Lines[]} */
-const LATER_LINES = [
+const RARE_LINES = [
   () => `append E${below(100)}`,
   () => `write x = 5 nowait\nwait for ${pick(['replication', 'commit'])}`,
   () => 'write x = 6 nowait\ndrop AppendEntries\nwait 500ms',
