@@ -1,6 +1,7 @@
 import { FAILURE_FORMAT } from '../../src/course/grader/failure-file.js';
 import { checkTrial, demand } from '../../src/course/grader/trial.js';
 import type { Source, Trial } from '../../src/course/grader/types.js';
+import { fromBase64 } from '../../src/util/base64.js';
 
 /** Reads what `raft-playground grade` wrote. Throws an error that names what is wrong. */
 export function readFailureFile(text: string): { source: Source; trial: Trial; hash: string } {
@@ -11,11 +12,5 @@ export function readFailureFile(text: string): { source: Source; trial: Trial; h
   else
     demand('module', module, () => typeof module === 'string' && module.length % 4 === 0 && !/[^\w+/=]/.test(module));
   demand('hash', hash, () => typeof hash === 'string');
-  return { source: version === 1 ? source : bytesOf(atob(module)), trial: checkTrial(trial), hash };
-}
-
-function bytesOf(binary: string): Uint8Array {
-  const bytes = new Uint8Array(binary.length);
-  for (let at = 0; at < bytes.length; at++) bytes[at] = binary.charCodeAt(at);
-  return bytes;
+  return { source: version === 1 ? source : fromBase64(module), trial: checkTrial(trial), hash };
 }

@@ -1,8 +1,8 @@
 // The code that the builder offers for a figure.
 
 import { optionsIn } from '../../src/model/text-form/options.js';
-import { escapeAttribute } from '../../src/state/sharing/embedding.js';
 import { isTextForm } from '../../src/state/sources/source.js';
+import { escapeMarkup } from '../../src/util/escape.js';
 import { FOLLOW_PAGE, formatFigure } from '../embed/figure.js';
 import type { Appearance } from './appearance.js';
 import type { BuiltFigure } from './choices.js';
@@ -64,7 +64,7 @@ function html(embedding: Embedding): string {
     scriptTag(site),
     startTag(embedding),
     ...(poster === null ? [] : [`  ${voidTag('img', { src: poster, alt })}`]),
-    `  ${tag('a', { href: pageOf(embedding) })}${escapeAttribute(linkText)}</a>`,
+    `  ${tag('a', { href: pageOf(embedding) })}${escapeMarkup(linkText)}</a>`,
     '</raft-playground>',
   ].join('\n');
 }
@@ -132,7 +132,7 @@ const voidTag = (name: string, attributes: Record<string, string>): string =>
   tag(name, attributes).replace(/>$/, ' />');
 
 const asText = (value: string): string =>
-  escapeAttribute(value.replaceAll('\r\n', '\n')).replace(NOT_TEXT, (character) => `&#${character.charCodeAt(0)};`);
+  escapeMarkup(value.replaceAll('\r\n', '\n')).replace(NOT_TEXT, (character) => `&#${character.charCodeAt(0)};`);
 
 /** It stays on one line, because Markdown ends a block of HTML at an empty one. */
 function tag(name: string, attributes: Record<string, string>): string {

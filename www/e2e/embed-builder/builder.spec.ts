@@ -247,7 +247,7 @@ test('typing a title shows it in every output, until the user switches that view
     await expect(copied(page, format)).resolves.toContain('show="title ring logs caption"');
   await choose(page, 'tab', 'picture');
   const { bytes } = await savedFile(page.locator('[data-picture="svg"]'));
-  expect(String(bytes)).toContain('>A &#60;b&#62;crash&#60;/b&#62;</text>');
+  expect(String(bytes)).toContain('>A &lt;b&gt;crash&lt;/b&gt;</text>');
 
   await unfold(page);
   await view.uncheck();

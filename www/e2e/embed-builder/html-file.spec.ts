@@ -11,7 +11,7 @@ import { dist, target } from '../../../tools/scripts/build/paths.mjs';
 import { linkChunks } from '../../app/embed-builder/html-file/chunks.js';
 import type { PartList } from '../../src/publish/bake/package-files.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { escapeAttribute } from '../../src/state/sharing/embedding.js';
+import { escapeMarkup } from '../../src/util/escape.js';
 import { faults } from '../support/axe.js';
 import { ready } from '../support/element.js';
 import { useBlog } from '../support/foreign.js';
@@ -241,7 +241,7 @@ test('the file plays under another charset, and without its line breaks', async 
   await expect(page.title()).resolves.toBe(text);
 
   await page.unrouteAll();
-  await page.goto(blog.publish(`<iframe srcdoc="${escapeAttribute(html.replaceAll('\n', ''))}"></iframe>`));
+  await page.goto(blog.publish(`<iframe srcdoc="${escapeMarkup(html.replaceAll('\n', ''))}"></iframe>`));
   await caption(page.frameLocator('iframe').locator('raft-playground'), text);
 });
 

@@ -202,7 +202,7 @@ test.for(['rows', 'ring'])('a note in a picture of the %s stays text', async (vi
     sourceOf(`show ${view} / servers 3 / hide terms / elect S1 / note S1 <b>&amp; / > Look.`),
   );
   const svg = pictureOf(recorded, { caption: 1, language: 'en' });
-  expect(svg).toMatch(/>(&lt;|&#60;)b(>|&gt;|&#62;)(&amp;|&#38;)amp;<\/text>/);
+  expect(svg).toContain('>&lt;b&gt;&amp;amp;</text>');
   expect(svg).not.toMatch(/<b>|>term 1</);
 });
 

@@ -3,12 +3,14 @@
 // The file loads the chunks as `blob:` modules, so their imports must be literal, and the static ones must have no cycle. What
 // only such a file needs is in its own script, so that no other figure downloads it.
 
+import { gzip } from '../../../src/engine/formats/link.js';
 import type { PartList } from '../../../src/publish/bake/package-files.js';
 import { startTag } from '../../../src/publish/bake/page/tags.js';
 import type { StandaloneFigure } from '../../../src/publish/bake/standalone.js';
 import type { Attributes } from '../../../src/publish/markdown/markup.js';
 import { recordFigure } from '../../../src/publish/record-figure.js';
-import { escapeAttribute } from '../../../src/state/sharing/embedding.js';
+import { toBase64 } from '../../../src/util/base64.js';
+import { escapeMarkup } from '../../../src/util/escape.js';
 import { hashOf } from '../../../src/util/hash.js';
 import { type Language, languageIn } from '../../../src/util/language.js';
 import type { Figure } from '../../embed/figure.js';
@@ -92,10 +94,7 @@ const partsIn = async (folder: string): Promise<PartList> => JSON.parse(await re
 
 /** Holds base64 of gzip. */
 async function dataTag([name, content]: [string, string | Bytes]): Promise<string> {
-  const zipped = new Blob([content]).stream().pipeThrough(new CompressionStream('gzip'));
-  const bytes = new Uint8Array(await new Response(zipped).arrayBuffer());
-  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-  return `<script type="text/plain" data-file="${name}">${base64}</script>`;
+  return `<script type="text/plain" data-file="${name}">${toBase64(await gzip(content))}</script>`;
 }
 
 /**
@@ -133,13 +132,13 @@ function documentOf(
     ...(!figure.attributes.theme && { 'data-follow-post': '' }),
   });
   return `<!doctype html>
-<html lang="${escapeAttribute(lang)}">
+<html lang="${escapeMarkup(lang)}">
 <head>
 <meta charset="utf-8">
 <!-- The figure plays a recording, so do not edit its captions here. Drop this file on the Embed page of the Raft playground. -->
 ${sourceTags(address)}
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${escapeAttribute(title)}</title>
+<title>${escapeMarkup(title)}</title>
 <link rel="icon" href="data:,">
 </head>
 <body>

@@ -1,6 +1,7 @@
 // A learner's moves in a link: `v1.` and their JSON in base64url. The verdict is not in it: opening a link replays it.
 
 import { pageError } from '../../model/reasons.js';
+import { fromBase64, toBase64Url } from '../../util/base64.js';
 import { checkedMoves } from './shape.js';
 import type { Move } from './types.js';
 
@@ -11,8 +12,7 @@ const MAX_LENGTH = 100_000;
 export function encodeMoves(moves: readonly Move[]): string {
   if (moves.length === 0) return '';
   const short = moves.map((move) => (Object.keys(move).length === 1 ? move.type : move));
-  const binary = Array.from(new TextEncoder().encode(JSON.stringify(short)), (byte) => String.fromCharCode(byte));
-  return PREFIX + btoa(binary.join('')).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return PREFIX + toBase64Url(new TextEncoder().encode(JSON.stringify(short)));
 }
 
 /** Throws `movesDamaged`. Whether the moves are allowed is decided by `Attempt.replay`. */
@@ -20,8 +20,7 @@ export function decodeMoves(text: string): Move[] {
   if (text === '') return [];
   if (!text.startsWith(PREFIX) || text.length > MAX_LENGTH) throw pageError('movesDamaged', {});
   try {
-    const binary = atob(text.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/'));
-    const json = new TextDecoder('utf-8', { fatal: true }).decode(Uint8Array.from(binary, (one) => one.charCodeAt(0)));
+    const json = new TextDecoder('utf-8', { fatal: true }).decode(fromBase64(text.slice(PREFIX.length)));
     return checkedMoves(JSON.parse(json), 'moves');
   } catch {
     throw pageError('movesDamaged', {});

@@ -1,5 +1,6 @@
 // The file in which a failure goes from the command line to the page.
 
+import { toBase64 } from '../../util/base64.js';
 import type { Failure, Source, Stage, Trial } from './types.js';
 
 export const FAILURE_FORMAT = 'raft-playground-failure';
@@ -29,7 +30,5 @@ export function failureFile(source: Source, failure: Failure): FailureFile | Mod
 export function failureFile(source: Source, { trial, hash }: Failure): FailureFile | ModuleFailureFile {
   const run = { stage: trial.stage, trial, hash };
   if (typeof source === 'string') return { format: FAILURE_FORMAT, version: 1, source, ...run };
-  let binary = '';
-  for (let at = 0; at < source.length; at += 8_192) binary += String.fromCharCode(...source.subarray(at, at + 8_192));
-  return { format: FAILURE_FORMAT, version: 2, ...run, module: btoa(binary) };
+  return { format: FAILURE_FORMAT, version: 2, ...run, module: toBase64(source) };
 }

@@ -1,3 +1,4 @@
+import { fromBase64, toBase64Url } from '../../util/base64.js';
 import { MAX_JSON } from '../arguments.js';
 import { RaftError } from '../error.js';
 import { engineError } from '../reasons.js';
@@ -19,15 +20,11 @@ export const GZIP_MAGIC = 0x1f;
 /** What is unpacked at once. */
 const PACKED_BYTES = 16 << 10;
 
-export async function encodeLink(recording: Packed): Promise<string> {
-  let binary = '';
-  const write = (packed: Uint8Array) => {
-    for (let i = 0; i < packed.length; i += 0x8000) binary += String.fromCharCode(...packed.subarray(i, i + 0x8000));
-  };
-  await piecesOf(new Blob([recording]))
-    .pipeThrough(new CompressionStream('gzip'))
-    .pipeTo(new WritableStream({ write }));
-  return PREFIX + btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+export const encodeLink = async (recording: Packed): Promise<string> => PREFIX + toBase64Url(await gzip(recording));
+
+export async function gzip(content: BlobPart): Promise<Uint8Array> {
+  const zipped = piecesOf(new Blob([content])).pipeThrough(new CompressionStream('gzip'));
+  return new Uint8Array(await new Response(zipped).arrayBuffer());
 }
 
 export async function decodeLink(hash: string): Promise<string> {
@@ -38,9 +35,7 @@ export async function decodeLink(hash: string): Promise<string> {
   const [run = ''] = body.split('&', 1);
   if (body.length > MAX_HASH) throw engineError('linkTooLong', {});
   try {
-    const binary = atob(run.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/'));
-    const packed = new Uint8Array(binary.length);
-    for (let i = 0; i < packed.length; i++) packed[i] = binary.charCodeAt(i);
+    const packed = fromBase64(run.slice(PREFIX.length));
     if (packed[0] === GZIP_MAGIC) return await unpack(new Blob([packed]), 'gzip');
     const recording = await unpack(new Blob([packed]), 'deflate-raw');
     // A gzip link whose first byte is damaged may inflate to a few stray characters.

@@ -1,7 +1,8 @@
 // What a recorded run needs to stand in for the engine in a figure.
 
 import { readText } from '../../engine/formats/decode.js';
-import { encodeLink, GZIP_MAGIC, unpack } from '../../engine/formats/link.js';
+import { GZIP_MAGIC, gzip, unpack } from '../../engine/formats/link.js';
+import { toBase64 } from '../../util/base64.js';
 import { hashOf } from '../../util/hash.js';
 
 export const DATA_URL = 'data:application/gzip;base64,';
@@ -29,16 +30,13 @@ export function sourceKey({ text = '', scenario, variant, rule, servers, spares,
   const lines = String(text)
     .split(/[\r\n]/)
     .flatMap((line) => line.trim() || []);
-  // Without `spares`, the key is that of earlier releases.
+  // Stored recorded runs have a key without `spares`, and must still match.
   const added = spares === undefined ? [] : [spares];
   return hashOf(JSON.stringify([lines, scenario, variant, rule, servers, seed, preset, ...added]));
 }
 
 /** A text as a compressed `data:` URL. */
-export async function toDataUrl(text: string): Promise<string> {
-  const base64 = (await encodeLink(text)).replace(/^.*?:/, '').replaceAll('-', '+').replaceAll('_', '/');
-  return DATA_URL + base64.padEnd(Math.ceil(base64.length / 4) * 4, '=');
-}
+export const toDataUrl = async (text: string): Promise<string> => DATA_URL + toBase64(await gzip(text));
 
 /** The text of a file, which may be gzipped. */
 export async function unzipped(response: Response): Promise<string> {

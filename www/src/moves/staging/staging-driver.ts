@@ -64,7 +64,7 @@ export class StagingDriver {
     return this.run.frame().servers[id - 1] as FrameServer;
   }
 
-  /** Reads links and configurations anew. Servers that cannot affect those around `center` are left alone. */
+  /** Reads links and configurations again. Servers that cannot affect those around `center` are left alone. */
   survey(center: FrameServer): Reach {
     const network = new Reach(this.run);
     const group = network.reachedBy(center);

@@ -64,7 +64,7 @@ test('a warning names the file and the line', async () => {
 
 test('the markup has nothing that Markdown or a template would read', () => {
   const text = '> "<b>" & {{ x }}\n\n';
-  const escaped = '&#62; &#34;&#60;b&#62;&#34; &#38; &#123;&#123; x &#125;&#125;&#10;&#10;';
+  const escaped = '&gt; &quot;&lt;b&gt;&quot; &amp; &#123;&#123; x &#125;&#125;&#10;&#10;';
   expect(markup({ loop: '', source: text }, text).split('\n')).toEqual([
     `<raft-playground loop source="${escaped}">`,
     `<pre><code>${escaped}</code></pre>`,

@@ -3,13 +3,14 @@ import type { Run } from '../../engine/run.js';
 import type { Cluster } from '../../engine.js';
 import { displayOf, withDisplayLink } from '../../model/figure/display.js';
 import type { Action } from '../../model/index.js';
+import { escapeMarkup } from '../../util/escape.js';
 import { linkOf, shownBranch } from './shown-branch.js';
 
 /** HTML that embeds the element. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
 export function embedHtml(src: string, controls: 'full' | 'mini', home: URL | null): string {
   const script = scriptUrl(home);
   const shown = controls === 'full' ? 'controls' : 'show="ring logs caption"';
-  return `<script data-cfasync="false" type="module" src="${escapeAttribute(script)}"></script>\n<raft-playground src="${escapeAttribute(src)}" ${shown}></raft-playground>`;
+  return `<script data-cfasync="false" type="module" src="${escapeMarkup(script)}"></script>\n<raft-playground src="${escapeMarkup(src)}" ${shown}></raft-playground>`;
 }
 
 /** The `src` of an element that shows the current branch, and no other. */
@@ -58,8 +59,4 @@ export function embedPageUrl(link: string, home: URL, runId?: string, asRows = f
   const options = `${asRows ? '&show=rows+caption' : ''}${runId ? `&run=${runId}` : ''}`;
   const hash = link.length > MAX_HASH ? '#captions=auto' : `${link}&captions=auto${options}`;
   return new URL(`embed-builder.html${hash}`, home).href;
-}
-
-export function escapeAttribute(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }
