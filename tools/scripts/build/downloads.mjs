@@ -28,7 +28,7 @@ const COMMON = anyModule(
   'engine/frame',
   'engine/formats/link',
   'engine/run',
-  'engine/telling',
+  'engine/record-views',
   'engine/references',
   'engine/seek-ahead',
   'engine/settled-change',

@@ -145,7 +145,7 @@ test('everything else that can happen to a server or a link is a sentence to cho
   await element.locator('[data-server="2"]').click();
   await element.locator('[data-item="page"]').click();
   await element.locator('[data-item="more"]').click();
-  const form = element.locator('.more-deeds form');
+  const form = element.locator('.more-actions form');
   await form.locator('select').selectOption({ label: 'Set the clock speed' });
   await form.locator('input').fill('200');
   await form.locator('button').click();
@@ -258,10 +258,10 @@ test('a link is chosen with a click, and a minus that is typed stays', async () 
   await element.locator('[data-server="1"]').click();
   await element.locator('[data-item="page"]').click();
   await element.locator('[data-item="more"]').click();
-  const deeds = element.locator('.more-deeds select');
+  const deeds = element.locator('.more-actions select');
   const jump = await deeds.locator('option', { hasText: 'clock' }).first().getAttribute('value');
   await deeds.selectOption(jump);
-  const field = element.locator('.more-deeds input[type="number"]');
+  const field = element.locator('.more-actions input[type="number"]');
   await field.focus();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('-500');

@@ -53,8 +53,8 @@ test('what is opened by hand has no accessibility fault that axe can find', asyn
     await axe(panel === 'messages' ? 'details.messages' : `.panel.${panel}`, has);
   }
   await openPanel(element, 'inspect');
-  await element.locator('.more-deeds summary').click();
-  await axe('.panel.inspect', '.more-deeds form');
+  await element.locator('.more-actions summary').click();
+  await axe('.panel.inspect', '.more-actions form');
   await element.locator('[data-do="help"]').click();
   await axe('dialog', 'dt');
   expect(problems).toEqual([]);

@@ -55,8 +55,8 @@ function subject(name) {
   const source = readFileSync(at(FOLDER, 'problems', `${name}.ts`), 'utf8');
   const rows = [...source.matchAll(/^ {2}\/\*\*(.*?)\*\/\s+(\w+): \((.*?)^ {2}\}\),/gms)].map(
     ([, comment = '', code, body = '']) => {
-      // Only a note has a cost, and only a failure a harm.
-      const level = !/^ {4}cost:/m.test(body) ? 'failure' : /^ {4}harm:/m.test(body) ? 'either' : 'note';
+      // Only a note has a cost, and only a failure a consequence.
+      const level = !/^ {4}cost:/m.test(body) ? 'failure' : /^ {4}consequence:/m.test(body) ? 'either' : 'note';
       return [`\`${code}\``, level, inline(comment.replace(/^ +\* /gm, '').trim())];
     },
   );

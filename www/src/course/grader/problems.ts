@@ -21,12 +21,12 @@ export const CODES = Object.keys(PROBLEMS) as Code[];
 
 /** A note violates no invariant. */
 export function problem<C extends Code>(code: C, values: Values<C>, level: 'failure' | 'note' = 'failure'): Problem {
-  const { text, harm, cost, hint, see, facts } = (PROBLEMS[code] as (values: unknown) => Wording)(values);
+  const { text, consequence, cost, hint, see, facts } = (PROBLEMS[code] as (values: unknown) => Wording)(values);
   const isNote = level === 'note';
   return {
     code,
     values: values as Problem['values'],
-    text: textOf(text, isNote ? cost : harm),
+    text: textOf(text, isNote ? cost : consequence),
     ...(hint && { hint: textOf(hint) }),
     ...(see && { rule: see[0], lesson: see[1] }),
     ...(see?.[2] && !isNote && { invariant: see[2] }),

@@ -20,12 +20,12 @@ const run = [
 ];
 
 test('marks are grouped by kind; cut links are faults, and reconnections and other actions have no mark', () => {
-  const mended = [
+  const reconnected = [
     marker(8, 'action', { type: 'heal' }),
     marker(9, 'action', { type: 'mend', a: 1, b: 2 }),
     { ...marker(10, 'fault'), event: 'restarted', data: {} } as Marker,
   ];
-  expect(markPlaces([...run, ...mended], 100)).toEqual({
+  expect(markPlaces([...run, ...reconnected], 100)).toEqual({
     election: [100],
     leader: [200],
     fault: [400, 600],

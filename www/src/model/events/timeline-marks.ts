@@ -26,7 +26,7 @@ export function nextMark(markers: readonly Marker[], step: number, direction: 1 
 
 export function markKind(marker: Marker): MarkKind | null {
   if ('isMove' in marker) return 'move';
-  // What is mended again is no fault.
+  // A reconnection is no fault.
   if (marker.event === 'restarted' || marker.kind === 'commit') return null;
   if (marker.kind !== 'action') return marker.kind;
   // The engine files partitions and cut links under what the user or the script did.

@@ -1,9 +1,9 @@
 import type { EventQuery } from '../../engine/cluster.js';
 import { encodeFrame, FRAME_LAYOUT, Frame, type FrameServer, ROLE, STATUS, TIMER } from '../../engine/frame.js';
 import { engineError } from '../../engine/reasons.js';
+import { toMessageView, toServerView, toViolationView } from '../../engine/record-views.js';
 import { type EventRef, eventId, type ServerRef, serverId } from '../../engine/references.js';
 import type { RunState } from '../../engine/run.js';
-import { tellMessage, tellServer, tellViolation } from '../../engine/telling.js';
 import { hasMajorityRule } from '../cluster/majority.js';
 import { envelopeOf } from '../events/event-facts.js';
 import {
@@ -84,7 +84,7 @@ export class RecordedState implements RunState {
       configuration: { ...configuration },
       progress: progress.map((one) => ({ ...one })),
     };
-    return tellServer(record, () => hasMajorityRule(this));
+    return toServerView(record, () => hasMajorityRule(this));
   }
 
   details(server: ServerRef): ServerDetails {
@@ -110,7 +110,7 @@ export class RecordedState implements RunState {
     return this.#messages().map(({ id, sentMs, arrivesMs, sentEvent, rpc, ...data }) => {
       const { kind, from, to, term } = data;
       const held = arrivesMs === null;
-      return tellMessage({ id, kind, from, to, term, sentMs, arrivesMs, held, data, sentEvent, rpc: rpc as never });
+      return toMessageView({ id, kind, from, to, term, sentMs, arrivesMs, held, data, sentEvent, rpc: rpc as never });
     });
   }
 
@@ -159,8 +159,8 @@ export class RecordedState implements RunState {
 
   violations(): ViolationView[] {
     return this.#state.violations.map((found) => {
-      const told = tellViolation(found);
-      return { ...told, text: told.text || found.text };
+      const view = toViolationView(found);
+      return { ...view, text: view.text || found.text };
     });
   }
 

@@ -1,5 +1,5 @@
 import * as is from '../../engine/arguments.js';
-import { tellEvent } from '../../engine/telling.js';
+import { toEventView } from '../../engine/record-views.js';
 import type { EventView, Marker, Scenario } from '../index.js';
 import { checkScenario, MAX_ITEMS, MAX_STEPS, type Shapes, type State, shapesFor, tooLarge, worded } from './format.js';
 import { assign, type Change } from './shape.js';
@@ -82,7 +82,7 @@ export class Steps {
     this.shapes.eventData[given.kind]?.(given.data, `${path}.data`);
     const record = { ...given, id, step: this.all.length, timeMs: to.timeMs };
     const eventAt = (earlier: number) => (this.hasAllEvents ? this.events[earlier] : undefined);
-    const event = worded(() => tellEvent(record, eventAt), `${path}.data`);
+    const event = worded(() => toEventView(record, eventAt), `${path}.data`);
     this.events.push(event);
     to.events = id + 1;
     if (event.kind === 'lost') to.losses++;

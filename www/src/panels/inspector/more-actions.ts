@@ -79,7 +79,7 @@ export class MoreActionsView extends PanelView {
         ? html`<p class="quiet">${words.nothing}</p>`
         : html`
             <form class="buttons" @submit=${this.#onSubmit}>
-              <select name="deed" aria-label=${words.action} @change=${this.#onChoice}>
+              <select name="action" aria-label=${words.action} @change=${this.#onChoice}>
                 ${choices.map(({ name }, at) => html`<option value=${at} .selected=${at === this.#chosen}>${words.names[name]}</option>`)}
               </select>
               ${
@@ -88,7 +88,7 @@ export class MoreActionsView extends PanelView {
                       .value=${this.#draft ?? String(parameter.initial)} @input=${this.#onNumber} /> ${parameter.unit}</label>`
                   : nothing
               }
-              <button type="submit" class="primary" data-do="deed">${words.apply}</button>
+              <button type="submit" class="primary" data-do="apply-action">${words.apply}</button>
             </form>`,
       this.root,
     );

@@ -152,7 +152,7 @@ const en = {
     return `${clauses.join(', and ')}.`;
   },
   linksCut: (links: string[]) => `The links ${list(links)} are cut.`,
-  linksMended: (links: string[]) => `The links ${list(links)} are reconnected.`,
+  linksReconnected: (links: string[]) => `The links ${list(links)} are reconnected.`,
   dropped: (count: number, from: string, to: string) =>
     `${capitalize(`${spellOut(count)} messages`)} from ${from} to ${to} are dropped.`,
   clockJumps: (server: string, time: string) => `${server}’s clock jumps forward by ${time}.`,
@@ -356,7 +356,7 @@ const zh: PostWords = {
     return `${changes.map(({ type, servers }) => z`${servers} ${verbs[type]}`).join('，')}。`;
   },
   linksCut: (links) => z`链路 ${links.join('、')} 断开。`,
-  linksMended: (links) => z`链路 ${links.join('、')} 恢复。`,
+  linksReconnected: (links) => z`链路 ${links.join('、')} 恢复。`,
   dropped: (count, from, to) => z`${from} 发给 ${to} 的 ${count} 条消息被丢弃。`,
   clockJumps: (server, time) => z`${server} 的时钟向前跳变了 ${time}。`,
   jumpDeposes: (leader) => z`时钟跳变导致 ${leader} 退位。`,

@@ -1,7 +1,7 @@
 // Committing and applying.
 
 import type { Fact } from '../../../engine/catalog/types.js';
-import { HARMS, type Pair } from '../symptoms/consequences.js';
+import { CONSEQUENCES, type Pair } from '../symptoms/consequences.js';
 import { type N, OFFSET, OLD_SNAPSHOT, type S, type Wordings } from './wording.js';
 
 type Holders = N<'index' | 'needed' | 'servers'> & { holders: number[] };
@@ -26,7 +26,7 @@ export const COMMITS = {
       `S${v.server} sent leaderCommit ${v.leaderCommit}, but its commitIndex is ${v.commitIndex}.`,
       `S${v.server} 发送的 leaderCommit 是 ${v.leaderCommit}，而它的 commitIndex 是 ${v.commitIndex}。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: ["leaderCommit is the leader's commitIndex.", 'leaderCommit 就是 Leader 的 commitIndex。'],
     see: ['sendEntries', 'stored-is-not-committed'],
   }),
@@ -67,7 +67,7 @@ export const COMMITS = {
       `S${v.server} is not the leader and committed entry ${v.index} of term ${v.term}, which no leader has committed.`,
       `S${v.server} 不是 Leader，却提交了条目 ${v.index}（任期 ${v.term}），而没有任何 Leader 提交过它。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: FOLLOW_COMMIT,
     see: ['followCommit', 'stored-is-not-committed', 'I32'],
   }),
@@ -90,7 +90,7 @@ export const COMMITS = {
       `S${v.server} raised commitIndex to ${v.commitIndex}, but entry ${v.index} is stored only on ${names(v.holders, ', ')}. A majority of ${v.servers} servers is ${v.needed}.${acknowledgements(v)[0]}`,
       `S${v.server} 把 commitIndex 推进到了 ${v.commitIndex}，但只有 ${names(v.holders, '、')} 保存了条目 ${v.index}。${v.servers} 个节点的多数派是 ${v.needed} 个。${acknowledgements(v)[1]}`,
     ],
-    harm: HARMS.lostEntry,
+    consequence: CONSEQUENCES.lostEntry,
     hint: minorityHint(v),
     see: ['commitMajority', 'next-and-match', 'I6'],
     facts: onMinority(v),
@@ -101,7 +101,7 @@ export const COMMITS = {
       `S${v.server} committed entry ${v.index}, which is persisted only on ${names(v.holders, ', ')}. A majority of ${v.servers} servers is ${v.needed}.`,
       `S${v.server} 提交了条目 ${v.index}，但只有 ${names(v.holders, '、')} 持久化了它。${v.servers} 个节点的多数派是 ${v.needed} 个。`,
     ],
-    harm: HARMS.lostEntry,
+    consequence: CONSEQUENCES.lostEntry,
     hint: [
       'The leader must persist an entry before it counts its own copy, and a follower before it acknowledges it.',
       'Leader 要先持久化条目，才能把自己计入多数派；Follower 要先持久化，才能确认。',
@@ -145,7 +145,7 @@ export const COMMITS = {
       `S${v.server} applied entry ${v.index}, but the next entry for its state machine is ${v.lastApplied + 1}.`,
       `S${v.server} 应用了条目 ${v.index}，但状态机需要的下一个条目是 ${v.lastApplied + 1}。`,
     ],
-    harm: v.skipsNoOps
+    consequence: v.skipsNoOps
       ? [
           'It skipped only no-op entries. They change no state, but the interface needs them too: call ctx.apply with the command null.',
           '它跳过的只是 no-op。no-op 不改变状态，但接口要求同样对它调用 ctx.apply，command 为 null。',
@@ -171,7 +171,7 @@ export const COMMITS = {
       `S${v.server} applied entry ${v.index}, but its commitIndex is ${v.commitIndex}.`,
       `S${v.server} 应用了条目 ${v.index}，但它的 commitIndex 只有 ${v.commitIndex}。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: [
       'Apply entries only while lastApplied is below commitIndex.',
       '只在 lastApplied 小于 commitIndex 时应用条目。',

@@ -1,7 +1,7 @@
 // Terms and elections.
 
 import { capitalize } from '../../../util/capitalize.js';
-import { HARMS, type Pair } from '../symptoms/consequences.js';
+import { CONSEQUENCES, type Pair } from '../symptoms/consequences.js';
 import type { Message } from '../types.js';
 import type { N, S, Sent, Wordings } from './wording.js';
 
@@ -24,7 +24,7 @@ export const ELECTIONS = {
       `S${v.server} lowered currentTerm from ${v.from} to ${v.to}.`,
       `S${v.server} 把 currentTerm 从 ${v.from} 降到了 ${v.to}。`,
     ],
-    harm: HARMS.twoLeaders,
+    consequence: CONSEQUENCES.twoLeaders,
     hint: ['Adopt the term of a message only if it is higher than yours.', '只有消息的任期比自己的高时，才采用它。'],
     see: ['staleTerm', 'old-terms-are-ignored', 'I9'],
     facts: [
@@ -38,7 +38,7 @@ export const ELECTIONS = {
       `S${v.server}, a ${v.role}, ${v.accepted ? 'accepted' : 'received'} ${v.type} with term ${v.term} from S${v.from}, but stayed in term ${v.currentTerm}.`,
       `S${v.server}（${capitalize(v.role)}）${v.accepted ? '接受' : '收到'}了 S${v.from} 发来的任期为 ${v.term} 的 ${v.type}，却仍停留在任期 ${v.currentTerm}。`,
     ],
-    harm: [
+    consequence: [
       'It follows a leader without adopting its term, so a leader of an earlier term could still overwrite its entries.',
       '它承认了这个 Leader，却没有更新任期，因此旧任期的 Leader 仍可能覆盖它的日志。',
     ],
@@ -55,7 +55,7 @@ export const ELECTIONS = {
       `S${v.server} adopted the higher term ${v.term} from ${v.type} of S${v.from}, but is a ${v.role} instead of a follower.`,
       `S${v.server} 从 S${v.from} 的 ${v.type} 得知了更高的任期 ${v.term}，但它的角色是 ${capitalize(v.role)}，没有转为 Follower。`,
     ],
-    harm: HARMS.twoLeaders,
+    consequence: CONSEQUENCES.twoLeaders,
     cost: [
       'In Figure 2 it becomes a follower. As a candidate, it competes in a term in which another server has a head start.',
       'Figure 2 中它应转为 Follower。继续当 Candidate，就是在别的节点已经抢先的任期里再去竞争。',
@@ -95,7 +95,7 @@ export const ELECTIONS = {
             'In Figure 2, a vote stays for the whole term. This is safe only as long as it sends no vote to another candidate of that term.',
             'Figure 2 中，投票记录在整个任期内不变。只有不再给该任期的其他 Candidate 投票，这样做才是安全的。',
           ],
-    harm: HARMS.twoLeaders,
+    consequence: CONSEQUENCES.twoLeaders,
     hint: [
       'Record every vote in votedFor, your own as a candidate too. Grant a vote only if votedFor is null or that candidate, and clear it only when the term increases.',
       '每次投票（包括 Candidate 投给自己）都要记入 votedFor。只有 votedFor 为 null 或就是该 Candidate 时才能投票；只有任期增加时才清空它。',
@@ -143,7 +143,7 @@ export const ELECTIONS = {
       `S${v.server} is in term ${v.currentTerm}, but granted the RequestVote of S${v.candidate} for the earlier term ${v.term}.`,
       `S${v.server} 已处于任期 ${v.currentTerm}，却同意了 S${v.candidate} 在旧任期 ${v.term} 发出的 RequestVote。`,
     ],
-    harm: HARMS.lostEntry,
+    consequence: CONSEQUENCES.lostEntry,
     hint: ['Refuse a request whose term is lower than currentTerm.', '请求的任期小于 currentTerm 时，应当拒绝。'],
     see: ['voteTerm', 'old-terms-are-ignored'],
   }),
@@ -153,7 +153,7 @@ export const ELECTIONS = {
       `S${v.server} is in term ${v.currentTerm}, but accepted AppendEntries from S${v.from}, the leader of the earlier term ${v.term}.`,
       `S${v.server} 已处于任期 ${v.currentTerm}，却接受了旧任期 ${v.term} 的 Leader S${v.from} 发来的 AppendEntries。`,
     ],
-    harm: HARMS.lostEntry,
+    consequence: CONSEQUENCES.lostEntry,
     hint: [
       'If the term of a request is lower than currentTerm, reply with success: false and change nothing.',
       '请求的任期小于 currentTerm 时，回复 success: false，不做任何修改。',
@@ -168,7 +168,7 @@ export const ELECTIONS = {
       `S${v.server} voted for S${v.candidate}, whose log is less up to date: it ends at index ${v.lastLogIndex} with term ${v.lastLogTerm}, and that of S${v.server} at index ${v.lastIndex} with term ${v.lastTerm}.`,
       `S${v.server} 投票给了日志比自己旧的 S${v.candidate}：对方最后一个条目的索引为 ${v.lastLogIndex}、任期为 ${v.lastLogTerm}，而自己的索引为 ${v.lastIndex}、任期为 ${v.lastTerm}。`,
     ],
-    harm: HARMS.lostEntry,
+    consequence: CONSEQUENCES.lostEntry,
     hint:
       v.lastIndex === v.snapshot
         ? [
@@ -187,7 +187,7 @@ export const ELECTIONS = {
       `S${v.server} asked for votes with lastLogIndex ${v.lastLogIndex} and lastLogTerm ${v.lastLogTerm}, but its log ends at index ${v.lastIndex} with term ${v.lastTerm}.`,
       `S${v.server} 请求投票时 lastLogIndex 为 ${v.lastLogIndex}、lastLogTerm 为 ${v.lastLogTerm}，但它最后一个条目的索引为 ${v.lastIndex}、任期为 ${v.lastTerm}。`,
     ],
-    harm: HARMS.lostEntry,
+    consequence: CONSEQUENCES.lostEntry,
     cost: [
       'In Figure 2, a candidate names its last entry. Claiming less is safe, but loses votes that it deserves.',
       'Figure 2 中，Candidate 如实报告最后一个条目。少报是安全的，但会失去本该得到的选票。',
@@ -204,7 +204,7 @@ export const ELECTIONS = {
       `S${v.server} became the leader of term ${v.term} with ${v.votes} of ${v.servers} votes for that term${v.votedFor === v.server ? ', its own included' : `, having given its own to S${v.votedFor}`}. It needs ${v.needed}.${miscounted(v)[0]}`,
       `S${v.server} 成为了任期 ${v.term} 的 Leader，但在该任期只得到 ${v.servers} 票中的 ${v.votes} 票（${v.votedFor === v.server ? '含自己的一票' : `自己的一票已投给 S${v.votedFor}`}），需要 ${v.needed} 票。${miscounted(v)[1]}`,
     ],
-    harm: HARMS.twoLeaders,
+    consequence: CONSEQUENCES.twoLeaders,
     hint:
       v.votedFor === v.server
         ? COUNT_VOTES
@@ -242,7 +242,7 @@ export const ELECTIONS = {
       `S${v.server}, a ${v.role}, sent ${v.type} for term ${v.term}, which it has not won.`,
       `S${v.server}（${capitalize(v.role)}）发送了任期 ${v.term} 的 ${v.type}，但它并未赢得该任期的选举。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: [
       'Check that you are still the leader when the heartbeat timer fires and when a reply arrives. A leader sends its currentTerm.',
       '心跳定时器触发或收到响应时，先确认自己仍是 Leader。Leader 发送的任期应是自己的 currentTerm。',

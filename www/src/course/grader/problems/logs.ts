@@ -1,7 +1,7 @@
 // Logs.
 
 import { capitalize } from '../../../util/capitalize.js';
-import { HARMS, type Pair } from '../symptoms/consequences.js';
+import { CONSEQUENCES, type Pair } from '../symptoms/consequences.js';
 import { type N, OFFSET, type S, type Wordings } from './wording.js';
 
 const CHECK_PREVIOUS: Pair = [
@@ -37,7 +37,7 @@ export const LOGS = {
       `S${v.server}, the leader of term ${v.currentTerm}, appended entry ${v.index} with term ${v.term}.`,
       `S${v.server} 是任期 ${v.currentTerm} 的 Leader，追加的条目 ${v.index} 任期却是 ${v.term}。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: ['A leader appends only { term: currentTerm, command }.', 'Leader 只能追加 { term: currentTerm, command }。'],
     see: ['appendCommand', 'normal-operation', 'I19'],
   }),
@@ -59,7 +59,7 @@ export const LOGS = {
       `S${v.server}, a ${v.role}, appended entry ${v.index} in ${v.handler}. Only a leader creates entries.`,
       `S${v.server}（${capitalize(v.role)}）在 ${v.handler} 中追加了条目 ${v.index}。只有 Leader 才能创建条目。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint:
       v.handler === 'onPropose'
         ? ['Ignore onPropose unless you are the leader.', '不是 Leader 时，忽略 onPropose。']
@@ -75,7 +75,7 @@ export const LOGS = {
       `S${v.server} stored ${v.entry} at index ${v.index}, but the leader of term ${v.term} never had that entry there.`,
       `S${v.server} 在索引 ${v.index} 处保存了 ${v.entry}，但任期 ${v.term} 的 Leader 在该位置从未有过这个条目。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: [
       'entries[i] belongs at index prevLogIndex + 1 + i, with its term and command unchanged. A request can arrive twice, so skip the entries that you already have.',
       'entries[i] 应位于索引 prevLogIndex + 1 + i，任期和命令保持原样。请求可能重复到达，已有的条目要跳过。',
@@ -88,7 +88,7 @@ export const LOGS = {
       `S${v.server} stored entry ${v.index} of term ${v.term} after an entry of term ${v.previous}. In the log of S${v.other}, which created it, it follows one of term ${v.wanted}.`,
       `S${v.server} 把条目 ${v.index}（任期 ${v.term}）接在了任期 ${v.previous} 的条目之后；而在创建它的 S${v.other} 的日志中，前一个条目的任期是 ${v.wanted}。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: v.matched
       ? [
           'Its log did match at prevLogIndex. Compare each entry of the request with yours, and replace yours from the first one whose term differs.',
@@ -107,7 +107,7 @@ export const LOGS = {
       `S${v.server} accepted AppendEntries with prevLogIndex ${v.prevLogIndex} and prevLogTerm ${v.prevLogTerm}, but ${v.found ? `its entry there has term ${v.found}` : 'it has no entry there'}.`,
       `S${v.server} 接受了 prevLogIndex 为 ${v.prevLogIndex}、prevLogTerm 为 ${v.prevLogTerm} 的 AppendEntries，但它在该位置${v.found ? `的条目任期是 ${v.found}` : '没有条目'}。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: CHECK_PREVIOUS,
     see: ['consistencyCheck', 'consistency-check', 'I31'],
   }),
@@ -117,7 +117,7 @@ export const LOGS = {
       `S${v.server}, the leader of term ${v.term}, removed or changed its own entry ${v.index}.`,
       `S${v.server} 是任期 ${v.term} 的 Leader，却删除或修改了自己的条目 ${v.index}。`,
     ],
-    harm: HARMS.lostEntry,
+    consequence: CONSEQUENCES.lostEntry,
     hint: v.sentEntries
       ? [
           'A leader only appends. Taking entries for a message must leave the log as it is, as slice does and splice does not.',
@@ -139,7 +139,7 @@ export const LOGS = {
       `S${v.server} had entries up to index ${v.last} and removed entry ${v.index}, although the AppendEntries from S${v.from} does not conflict with it.`,
       `S${v.server} 的日志原本到索引 ${v.last}，它删除了条目 ${v.index}，但 S${v.from} 的 AppendEntries 与该条目并不冲突。`,
     ],
-    harm: HARMS.lostEntry,
+    consequence: CONSEQUENCES.lostEntry,
     hint: [
       'Truncate only from the first entry whose term differs from that in the request. A late, shorter request must not remove entries that you have acknowledged.',
       '只从第一个任期与请求不一致的条目开始截断。迟到的、较短的请求不能删掉已经确认过的条目。',
@@ -152,7 +152,7 @@ export const LOGS = {
       `S${v.server} removed or changed entry ${v.index} while it handled ${v.cause}.`,
       `S${v.server} 在处理 ${v.cause} 时删除或修改了条目 ${v.index}。`,
     ],
-    harm: HARMS.lostEntry,
+    consequence: CONSEQUENCES.lostEntry,
     hint: [
       'Only a request of the current leader can remove entries. Reject one from an earlier term, and keep uncommitted entries when your role changes.',
       '只有现任 Leader 的请求才能导致条目被删除。旧任期的请求要拒绝；角色变化时也要保留未提交的条目。',
@@ -178,7 +178,7 @@ export const LOGS = {
       `S${v.server} sent prevLogIndex ${v.prevLogIndex} to S${v.to}, but its own log ends at index ${v.last}.`,
       `S${v.server} 发给 S${v.to} 的 prevLogIndex 是 ${v.prevLogIndex}，但它自己的日志只到索引 ${v.last}。`,
     ],
-    harm: REFUSED_BY_EQUAL,
+    consequence: REFUSED_BY_EQUAL,
     hint: [
       'Reset nextIndex at every election. After a success, set it from the last index of that request: replies can arrive late or twice, and the log of a follower can be longer than yours.',
       '每次当选都要重置 nextIndex。收到成功响应后，按该请求的最后一个索引来设置：响应可能迟到或重复，Follower 的日志也可能比你的长。',
@@ -191,7 +191,7 @@ export const LOGS = {
       `S${v.server} sent prevLogIndex ${v.prevLogIndex} with prevLogTerm ${v.prevLogTerm} to S${v.to}, but its entry there has term ${v.wanted}.`,
       `S${v.server} 发给 S${v.to} 的 prevLogIndex 为 ${v.prevLogIndex}、prevLogTerm 为 ${v.prevLogTerm}，但它在该位置的条目任期是 ${v.wanted}。`,
     ],
-    harm: REFUSED_BY_EQUAL,
+    consequence: REFUSED_BY_EQUAL,
     hint: OFFSET,
     see: ['sendEntries', 'consistency-check'],
   }),
@@ -201,7 +201,7 @@ export const LOGS = {
       `S${v.server} sent entries after prevLogIndex ${v.prevLogIndex} that put ${v.entry} at index ${v.index} of S${v.to}. Its own entry ${v.index} is ${v.wanted}.`,
       `S${v.server} 发给 S${v.to} 的条目（prevLogIndex 为 ${v.prevLogIndex}）会把 ${v.entry} 放到索引 ${v.index}，而它自己的条目 ${v.index} 是 ${v.wanted}。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: OFFSET,
     see: ['sendEntries', 'next-and-match', 'I3'],
   }),

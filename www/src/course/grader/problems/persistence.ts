@@ -1,6 +1,6 @@
 // Persistence.
 
-import { HARMS, type Pair } from '../symptoms/consequences.js';
+import { CONSEQUENCES, type Pair } from '../symptoms/consequences.js';
 import type { N, S, Sent, Wordings } from './wording.js';
 
 const PERSIST_FIRST: Pair = [
@@ -15,12 +15,12 @@ export const PERSISTENCE = {
       `S${v.server} sent ${v.type} in term ${v.term} while its persisted currentTerm was ${v.saved}. After a crash it would be back in the earlier term.`,
       `S${v.server} 在任期 ${v.term} 发送了 ${v.type}，此时持久化的 currentTerm 还是 ${v.saved}。一旦宕机，它会退回旧任期。`,
     ],
-    harm:
+    consequence:
       v.type === 'RequestVoteReply'
-        ? HARMS.twoLeaders
+        ? CONSEQUENCES.twoLeaders
         : v.type === 'RequestVote'
           ? ['It could then run for the same term twice.', '这样它可能在同一任期参选两次。']
-          : HARMS.lostEntry,
+          : CONSEQUENCES.lostEntry,
     cost: [
       'Figure 2 persists the term before any reply. This one promises nothing, so the server would only have to learn the term again.',
       'Figure 2 要求在任何响应之前持久化任期。这个响应没有做出承诺，所以代价只是重启后要重新得知任期。',
@@ -64,8 +64,12 @@ export const PERSISTENCE = {
       `S${v.server} started with ${v.field} ${v.value}, but its disk has ${v.saved}.`,
       `S${v.server} 启动后 ${v.field} 是 ${v.value}，而磁盘上保存的是 ${v.saved}。`,
     ],
-    harm:
-      v.field === 'votedFor' || v.field === 'currentTerm' ? HARMS.twoLeaders : v.shorter ? HARMS.lostEntry : undefined,
+    consequence:
+      v.field === 'votedFor' || v.field === 'currentTerm'
+        ? CONSEQUENCES.twoLeaders
+        : v.shorter
+          ? CONSEQUENCES.lostEntry
+          : undefined,
     hint: [
       `In the constructor, take ${v.field} from saved. If saved is null, start in term 0 with no vote and an empty log.`,
       `在构造函数中从 saved 恢复 ${v.field}。saved 为 null 时，从任期 0、未投票、空日志开始。`,
@@ -80,7 +84,7 @@ export const PERSISTENCE = {
   /** A server is a leader after its constructor. */
   startsAsLeader: (v: N<never>) => ({
     text: [`S${v.server} started as a leader, without an election.`, `S${v.server} 未经选举，一启动就是 Leader。`],
-    harm: HARMS.twoLeaders,
+    consequence: CONSEQUENCES.twoLeaders,
     hint: [
       'A server always starts as a follower. The role is not persisted.',
       '节点启动时总是 Follower，角色不需要持久化。',

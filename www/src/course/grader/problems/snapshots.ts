@@ -1,6 +1,6 @@
 // Snapshots.
 
-import { HARMS, type Pair } from '../symptoms/consequences.js';
+import { CONSEQUENCES, type Pair } from '../symptoms/consequences.js';
 import { type N, OLD_SNAPSHOT, type S, type Wordings } from './wording.js';
 
 const SNAPSHOT_PARTS: Pair = [
@@ -45,7 +45,7 @@ export const SNAPSHOTS = {
       `After onCompact, S${v.server} has a snapshot up to index ${v.snapshot}, but its entry ${v.index} is not the one that it had before.`,
       `onCompact 之后，S${v.server} 的快照到索引 ${v.snapshot}，但它的条目 ${v.index} 与之前不一致。`,
     ],
-    harm: HARMS.lostEntry,
+    consequence: CONSEQUENCES.lostEntry,
     hint: [
       'Remove the first index - snapshot.index items of the log, counted with the old snapshot, and then replace the snapshot.',
       '先按旧快照计算，删除日志的前 index - snapshot.index 项，再替换快照。',
@@ -58,7 +58,7 @@ export const SNAPSHOTS = {
       `S${v.server} uses a snapshot up to index ${v.index}, but entries are committed only up to index ${v.committed}.`,
       `S${v.server} 使用的快照到索引 ${v.index}，但已提交的条目只到索引 ${v.committed}。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: SNAPSHOT_PARTS,
     see: ['compact', 'compaction', 'I33'],
   }),
@@ -68,7 +68,7 @@ export const SNAPSHOTS = {
       `S${v.server} gives its snapshot up to index ${v.index} the term ${v.term}, but entry ${v.index} has term ${v.wanted}.`,
       `S${v.server} 把到索引 ${v.index} 的快照的任期记为 ${v.term}，但条目 ${v.index} 的任期是 ${v.wanted}。`,
     ],
-    harm: ['Consistency checks and votes rely on that term.', '一致性检查和投票都依赖这个任期。'],
+    consequence: ['Consistency checks and votes rely on that term.', '一致性检查和投票都依赖这个任期。'],
     hint: SNAPSHOT_PARTS,
     see: ['compact', 'compaction', 'I33'],
     facts: [
@@ -82,7 +82,7 @@ export const SNAPSHOTS = {
       `S${v.server} uses ${v.data} as the state up to index ${v.index}, but onCompact gives that state as ${v.wanted}.`,
       `S${v.server} 把 ${v.data} 当作索引 ${v.index} 处的状态，而 onCompact 给出的该状态是 ${v.wanted}。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: SNAPSHOT_PARTS,
     see: ['compact', 'snapshot-is-the-table', 'I33'],
     facts: [
@@ -96,7 +96,7 @@ export const SNAPSHOTS = {
       `S${v.server} replaced its snapshot up to index ${v.from} with an older one, up to index ${v.to}.`,
       `S${v.server} 用较旧的快照（到索引 ${v.to}）替换了到索引 ${v.from} 的快照。`,
     ],
-    harm: HARMS.lostEntry,
+    consequence: CONSEQUENCES.lostEntry,
     hint: OLD_SNAPSHOT,
     see: ['snapshotIsNew', 'stale-snapshot', 'I9'],
   }),
@@ -106,7 +106,7 @@ export const SNAPSHOTS = {
       `S${v.server} moved its state machine back from index ${v.lastApplied} to a snapshot up to index ${v.index}.`,
       `S${v.server} 的状态机已应用到索引 ${v.lastApplied}，却被回退到了索引 ${v.index} 的快照。`,
     ],
-    harm: HARMS.rollback,
+    consequence: CONSEQUENCES.rollback,
     hint: OLD_SNAPSHOT,
     see: ['snapshotIsNew', 'stale-snapshot', 'I9'],
     facts: [
@@ -120,7 +120,7 @@ export const SNAPSHOTS = {
       `S${v.server} applied entry ${v.index} to a state machine at index ${v.lastApplied}. It has not restored its snapshot up to index ${v.snapshot}.`,
       `S${v.server} 应用了条目 ${v.index}，但状态机还停在索引 ${v.lastApplied}，没有从到索引 ${v.snapshot} 的快照恢复。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: [
       'Call ctx.restore(snapshot.index, snapshot.data) when you install a snapshot, and when you restart with one.',
       '安装快照时，以及带着快照重启时，都要调用 ctx.restore(snapshot.index, snapshot.data)。',
@@ -137,7 +137,7 @@ export const SNAPSHOTS = {
       `S${v.server} lost entry ${v.index} when it installed a snapshot up to index ${v.snapshot}, although its log matches that snapshot.`,
       `S${v.server} 安装到索引 ${v.snapshot} 的快照时丢掉了条目 ${v.index}，但它的日志与该快照是匹配的。`,
     ],
-    harm: HARMS.lostEntry,
+    consequence: CONSEQUENCES.lostEntry,
     hint: KEEP_SUFFIX,
     see: ['installSnapshot', 'stale-snapshot', 'I19'],
   }),
@@ -147,7 +147,7 @@ export const SNAPSHOTS = {
       `S${v.server} kept entries after a snapshot that ends with entry ${v.index} of term ${v.term}, although its log did not have that entry.`,
       `快照的最后一个条目是 ${v.index}（任期 ${v.term}），S${v.server} 的日志中并没有这个条目，却在快照之后保留了日志。`,
     ],
-    harm: HARMS.divergence,
+    consequence: CONSEQUENCES.divergence,
     hint: KEEP_SUFFIX,
     see: ['installSnapshot', 'install-snapshot', 'I3'],
   }),

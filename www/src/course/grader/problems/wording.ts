@@ -8,7 +8,7 @@ import type { Message } from '../types.js';
 export interface Wording {
   text: Pair;
   /** Ends the text of a failure. It is left out unless it can follow from what the node did. */
-  harm?: Pair | undefined;
+  consequence?: Pair | undefined;
   /** Ends the text of a note: what the paper does, and what the departure costs. */
   cost?: Pair;
   /** A failure of progress has none here, since its hint depends on the run. */

@@ -34,7 +34,7 @@ export const ELECTION = define('rule', 1, [
       "In onTimer('election'), become a candidate, add 1 to currentTerm, vote for yourself, set the timer again, and send { type: 'RequestVote', term, lastLogIndex, lastLogTerm } to each of ctx.peers. A candidate that times out does the same.",
       "在 onTimer('election') 里成为 Candidate，把 currentTerm 加 1，给自己投票，重新设置定时器，再向 ctx.peers 中的每个节点发送 { type: 'RequestVote', term, lastLogIndex, lastLogTerm }。Candidate 超时后也这样做。",
     ],
-    harm: 'noLeader',
+    consequence: 'noLeader',
     run(s) {
       for (let election = 0; election < 2; election++) {
         const next = s.s1.currentTerm + 1;
@@ -79,7 +79,7 @@ export const ELECTION = define('rule', 1, [
       'Call ctx.random() each time you set the election timer. Otherwise two candidates that split the vote once can split it forever.',
       '每次设置选举定时器都要调用 ctx.random()。否则两个 Candidate 一旦瓜分选票，就可能一直重复下去。',
     ],
-    harm: 'noLeader',
+    consequence: 'noLeader',
     run(s) {
       const timerOf = (id: number) => s.cluster.server(id).timers.get('election')?.ms;
       const drawn = new Set<number | undefined>();
@@ -119,7 +119,7 @@ export const ELECTION = define('rule', 1, [
       "In onMessage, first adopt a higher term and set votedFor to null. To grant a RequestVote, set votedFor to from, restart the election timer, and send { type: 'RequestVoteReply', term, voteGranted: true }.",
       "在 onMessage 里先采用更高的任期，并把 votedFor 置为 null。同意 RequestVote 时，把 votedFor 设为 from，重置选举定时器，再发送 { type: 'RequestVoteReply', term, voteGranted: true }。",
     ],
-    harm: 'noLeader',
+    consequence: 'noLeader',
     run(s) {
       for (const [from, term] of [
         [2, 1],
@@ -157,7 +157,7 @@ export const ELECTION = define('rule', 1, [
       'Grant a vote if votedFor is null or is already this candidate. A candidate records its vote for itself there too. Clear votedFor only when the term increases.',
       'votedFor 为 null 或已经是这个 Candidate 时才投票。Candidate 投给自己的票也要记在这里。只有任期增加时才清空 votedFor。',
     ],
-    harm: 'twoLeaders',
+    consequence: 'twoLeaders',
     run(s) {
       s.ask(2, 1, requestVote(1));
       const other = s.ask(3, 1, requestVote(1));
@@ -193,7 +193,7 @@ export const ELECTION = define('rule', 1, [
       'Count the granted votes, your own included. Become leader when they are more than half of the ctx.peers.length + 1 servers.',
       '统计获得的选票，包括自己的一票。票数超过全部 ctx.peers.length + 1 个节点的一半时成为 Leader。',
     ],
-    harm: 'noLeader',
+    consequence: 'noLeader',
     run(s) {
       const term = s.timeout(1);
       s.tell(2, 1, vote(term));
@@ -222,7 +222,7 @@ export const ELECTION = define('rule', 1, [
       'Keep the voters in a Set, and start a new one for each election. Add a voter only if voteGranted is true and the reply has your current term.',
       '用 Set 记录投票者，每次选举都新建一个。只有 voteGranted 为 true 且响应的任期等于当前任期时才加入。',
     ],
-    harm: 'noLeader',
+    consequence: 'noLeader',
     run(s) {
       // The check of a new leader's majority finds each vote that must not count.
       const tell = (from: number, term: number, isGranted = true) => {
@@ -253,7 +253,7 @@ export const ELECTION = define('rule', 1, [
       "On an AppendEntries of the current term, restart the election timer and send { type: 'AppendEntriesReply', term, success: true }.",
       "收到当前任期的 AppendEntries 时，重置选举定时器，并发送 { type: 'AppendEntriesReply', term, success: true }。",
     ],
-    harm: 'noStableLeader',
+    consequence: 'noStableLeader',
     run(s) {
       for (let heartbeat = 0; heartbeat < 2; heartbeat++) {
         const answer = s.ask(2, 1, appendEntries(1));
@@ -344,7 +344,7 @@ export const ELECTION = define('rule', 1, [
       'If message.term is less than currentTerm, reply with your own term and voteGranted: false, and change nothing.',
       '如果 message.term 小于 currentTerm，用自己的任期和 voteGranted: false 响应，不改变任何状态。',
     ],
-    harm: 'lostEntry',
+    consequence: 'lostEntry',
     run(s) {
       raiseTerm(s, 2);
       const { accepted, reply, call } = s.ask(3, 1, requestVote(1));
@@ -374,7 +374,7 @@ export const ELECTION = define('rule', 1, [
       'If message.term is less than currentTerm, reply with your own term and success: false, and return before you change the role, the timer or the log.',
       '如果 message.term 小于 currentTerm，用自己的任期和 success: false 响应后立即返回，不要改动角色、定时器和日志。',
     ],
-    harm: 'lostEntry',
+    consequence: 'lostEntry',
     run(s) {
       const campaign = (each: RuleTestScript) => [each.timeout(1), each.timeout(1)];
       campaign(s);

@@ -14,7 +14,7 @@ export const PERSISTENCE = define('rule', 3, [
       'After changing the term, and before sending anything, call ctx.persist({ currentTerm, votedFor, log }). In the constructor, take these three from saved unless it is null.',
       '任期改变后、发送任何消息之前，调用 ctx.persist({ currentTerm, votedFor, log })。构造函数里如果 saved 不是 null，就从中恢复这三个字段。',
     ],
-    harm: 'lostEntry',
+    consequence: 'lostEntry',
     run(s) {
       const replied = s.ask(2, 1, appendEntries(2)).reply?.message.term ?? 0;
       s.restart(1);
@@ -36,7 +36,7 @@ export const PERSISTENCE = define('rule', 3, [
       'Persist after setting votedFor and before sending, also when you vote for yourself. Read it from saved in the constructor.',
       '设置 votedFor 之后、发送消息之前要持久化，给自己投票时也一样。构造函数里从 saved 恢复它。',
     ],
-    harm: 'twoLeaders',
+    consequence: 'twoLeaders',
     run(s) {
       s.ask(2, 1, requestVote(1));
       s.restart(1);
@@ -82,7 +82,7 @@ export const PERSISTENCE = define('rule', 3, [
       'Persist after every change of the log, and before you reply. Read the log from saved in the constructor.',
       '日志每次改变之后、响应之前都要持久化。构造函数里从 saved 恢复日志。',
     ],
-    harm: 'lostEntry',
+    consequence: 'lostEntry',
     run(s) {
       // The second request replaces an entry, and changes neither the term nor the length of the log.
       for (const last of [1, 2]) {
@@ -110,7 +110,7 @@ export const PERSISTENCE = define('rule', 3, [
       'Persist in onPropose too. After a restart, be a follower with an election timer, whatever you were before.',
       'onPropose 里也要持久化。不论之前是什么角色，重启后都是 Follower，并设置选举定时器。',
     ],
-    harm: 'lostEntry',
+    consequence: 'lostEntry',
     run(s) {
       s.elect(1);
       s.commit(1, 'a', [1, 2]);

@@ -18,7 +18,7 @@ export const REPLICATION = define('rule', 2, [
       'In onPropose, a leader pushes { term: this.currentTerm, command } onto this.log. Any other server returns.',
       '在 onPropose 里，Leader 把 { term: this.currentTerm, command } 追加到 this.log，其他节点直接返回。',
     ],
-    harm: 'noProgress',
+    consequence: 'noProgress',
     run(s) {
       // The checks find an entry that a follower or a candidate appends.
       s.propose(1, 'a');
@@ -90,7 +90,7 @@ export const REPLICATION = define('rule', 2, [
       'Reply with success: false and return unless your log has an entry at prevLogIndex with the term prevLogTerm. This holds for heartbeats too. The sender is still the leader, so restart the election timer first.',
       '如果日志在 prevLogIndex 处没有任期为 prevLogTerm 的条目，就用 success: false 响应并返回，心跳也一样。发送方仍是 Leader，所以要先重置选举定时器。',
     ],
-    harm: 'divergence',
+    consequence: 'divergence',
     run(s) {
       // The leader's log and prevLogIndex: a gap, then a lower and a higher term there, with and without entries.
       const requests: [number[], number][] = [
@@ -145,7 +145,7 @@ export const REPLICATION = define('rule', 2, [
       'After a successful AppendEntries, heartbeats included, raise commitIndex to Math.min(leaderCommit, prevLogIndex + entries.length). Later entries in your log may be left from another leader. Never lower it.',
       'AppendEntries 成功后（心跳也算），把 commitIndex 提高到 Math.min(leaderCommit, prevLogIndex + entries.length)。日志里更靠后的条目可能是别的 Leader 留下的。commitIndex 不能减小。',
     ],
-    harm: 'divergence',
+    consequence: 'divergence',
     run(s) {
       s.fill(1, [1, 1, 1, 1]);
       // The leader's log is [1, 1, 1, 2]. The third request is a delayed one.
@@ -273,7 +273,7 @@ export const REPLICATION = define('rule', 2, [
       'Let a successful reply say up to which index the logs match, and keep that as matchIndex of the peer. Commit an index that more than half of the servers store, counting yourself. Apply it, and send commitIndex as leaderCommit.',
       '让成功的响应带上日志已匹配到的索引，记为该节点的 matchIndex。超过半数的节点（包括自己）保存了某个索引，就提交并应用它，再把 commitIndex 作为 leaderCommit 发出去。',
     ],
-    harm: 'lostEntry',
+    consequence: 'lostEntry',
     run(s) {
       s.elect(1);
       const index = s.propose(1, 'a');
@@ -305,7 +305,7 @@ export const REPLICATION = define('rule', 2, [
       "The follower reports prevLogIndex + entries.length, and the leader takes matchIndex from that reply. Neither may use the length of its own log: the leader's may have grown, and the follower's may end in entries of another leader.",
       'Follower 在响应里报告 prevLogIndex + entries.length，Leader 据此更新 matchIndex。双方都不能用自己的日志长度：Leader 的日志可能已经变长，Follower 的日志末尾可能是别的 Leader 留下的条目。',
     ],
-    harm: 'lostEntry',
+    consequence: 'lostEntry',
     run(s) {
       s.fill(1, [1]);
       s.fill(2, [1, 1, 1, 1]);

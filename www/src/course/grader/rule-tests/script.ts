@@ -9,7 +9,7 @@ import { ProblemError } from '../problem-error.js';
 import { type Code, problem, textOf } from '../problems.js';
 import { holds } from '../simulation/log.js';
 import { MAX_TIMEOUT_MS } from '../simulation/world.js';
-import { HARMS, type Harm, type Pair } from '../symptoms/consequences.js';
+import { CONSEQUENCES, type Consequence, type Pair } from '../symptoms/consequences.js';
 import { failStalled } from '../symptoms/observations.js';
 import type {
   Blame,
@@ -43,7 +43,7 @@ export interface Definition {
   /** What to write. It is shown with the failures that the script itself finds, unless the run shows another cause. */
   hint: Pair;
   /** What follows from those failures. */
-  harm?: Harm;
+  consequence?: Consequence;
   run(script: RuleTestScript): void;
 }
 
@@ -133,9 +133,19 @@ export class RuleTestScript {
     return this.cluster.server(id).lastApplied;
   }
 
-  /** Fails the test unless the condition holds. With the harm `null`, the message names it. */
-  expect(condition: unknown, en: string, zh: string, at?: At, harm: Harm | null = this.#definition.harm ?? null): void {
-    if (!condition) this.cluster.fail(this.#problem([en, zh], harm ? HARMS[harm] : undefined), this.#blameOf(at));
+  /** Fails the test unless the condition holds. With the consequence `null`, the message names it. */
+  expect(
+    condition: unknown,
+    en: string,
+    zh: string,
+    at?: At,
+    consequence: Consequence | null = this.#definition.consequence ?? null,
+  ): void {
+    if (!condition)
+      this.cluster.fail(
+        this.#problem([en, zh], consequence ? CONSEQUENCES[consequence] : undefined),
+        this.#blameOf(at),
+      );
   }
 
   /** Adds the note of a check, about a field that the last call should have set. */
@@ -471,8 +481,8 @@ export class RuleTestScript {
     );
   }
 
-  #problem(text: Pair, harm?: Pair): Problem {
-    return { code: this.#definition.id, values: {}, text: textOf(text, harm), ...this.#advice() };
+  #problem(text: Pair, consequence?: Pair): Problem {
+    return { code: this.#definition.id, values: {}, text: textOf(text, consequence), ...this.#advice() };
   }
 
   #blameOf(at: At): Blame | null {

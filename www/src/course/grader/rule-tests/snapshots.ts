@@ -17,7 +17,7 @@ export const SNAPSHOTS = define('rule', 4, [
       'In onCompact(index, data), set this.snapshot to { index, term, data } with the term of that entry, keep only the later entries, and persist both. From then on, entry i is log[i - snapshot.index - 1].',
       '在 onCompact(index, data) 里把 this.snapshot 设为 { index, term, data }，其中 term 是该条目的任期；只保留之后的条目，并把两者一起持久化。此后条目 i 是 log[i - snapshot.index - 1]。',
     ],
-    harm: 'divergence',
+    consequence: 'divergence',
     run(s) {
       const terms = s.scaled([1, 2, 3, 3]);
       s.fill(1, terms, 3 * s.scale);
@@ -44,7 +44,7 @@ export const SNAPSHOTS = define('rule', 4, [
       'Entry i is log[i - snapshot.index - 1], and the term at snapshot.index is snapshot.term. A delayed request can start inside the snapshot: skip the entries that the snapshot covers.',
       '条目 i 是 log[i - snapshot.index - 1]，snapshot.index 处的任期是 snapshot.term。迟到的请求可能从快照内部开始：跳过快照已包含的条目即可。',
     ],
-    harm: 'divergence',
+    consequence: 'divergence',
     run(s) {
       const compacted = 3 * s.scale;
       const stored = s.scaled([1, 1, 1, 1, 2]);
@@ -117,7 +117,7 @@ export const SNAPSHOTS = define('rule', 4, [
       'On InstallSnapshot, accept the leader as you do for AppendEntries. Store the snapshot, discard a log that does not match it, persist, call ctx.restore, move commitIndex and lastApplied to its index, and send an InstallSnapshotReply.',
       '收到 InstallSnapshot 时，像处理 AppendEntries 一样承认 Leader。保存快照，丢弃与它不匹配的日志，持久化，调用 ctx.restore，把 commitIndex 和 lastApplied 移到快照的索引，再发送 InstallSnapshotReply。',
     ],
-    harm: 'lostEntry',
+    consequence: 'lostEntry',
     run(s) {
       // First the log is too short, then it has another entry at the snapshot's index.
       const cases: [own: number[], leader: number[]][] = [
@@ -173,7 +173,7 @@ export const SNAPSHOTS = define('rule', 4, [
       'If your log has an entry at lastIncludedIndex with the term lastIncludedTerm, keep the entries after it. The leader may have counted them already.',
       '如果日志在 lastIncludedIndex 处有任期为 lastIncludedTerm 的条目，就保留其后的条目。Leader 可能已经把它们计入多数派。',
     ],
-    harm: 'lostEntry',
+    consequence: 'lostEntry',
     run(s) {
       const terms = s.scaled([1, 1, 1, 2, 2]);
       const index = 3 * s.scale;

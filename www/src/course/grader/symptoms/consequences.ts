@@ -1,8 +1,8 @@
-// The harms that can end the message of a failure.
+// The consequences that can end the message of a failure.
 
 export type Pair = [en: string, zh: string];
 
-export const HARMS = {
+export const CONSEQUENCES = {
   twoLeaders: ['Two servers could then lead the same term.', '这可能导致同一任期出现两个 Leader。'],
   noLeader: ['The cluster could then stay without a leader.', '这可能导致集群一直选不出 Leader。'],
   noStableLeader: ['No leader can then stay in place.', '这样任何 Leader 都无法保持。'],
@@ -13,4 +13,4 @@ export const HARMS = {
   endlessLog: ['Its log then grows without limit.', '这样日志会无限增长。'],
 } satisfies Record<string, Pair>;
 
-export type Harm = keyof typeof HARMS;
+export type Consequence = keyof typeof CONSEQUENCES;

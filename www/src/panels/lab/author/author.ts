@@ -111,7 +111,7 @@ export class AuthorView extends PanelView {
       isMain = false,
     ) =>
       html`<button type="button" class=${isMain ? 'primary' : ''} data-do=${name} title=${hint} @click=${() => this.#command(command)}>${label}</button>`;
-    const record = html`<span class="record-mark" aria-hidden="true"></span> ${draft ? words.recordAnew : words.record} <kbd>R</kbd>`;
+    const record = html`<span class="record-mark" aria-hidden="true"></span> ${draft ? words.recordAgain : words.record} <kbd>R</kbd>`;
     return html`
       <div class="buttons author-bar">
         ${
@@ -123,7 +123,7 @@ export class AuthorView extends PanelView {
               : html`${button('record', record, words.recordHint, { do: 'record' }, true)}${button('use-run', words.use, words.useHint, { do: 'use' })}`
         }
         ${isRecording || draft ? html`${button('caption-here', html`+ ${words.caption(nowMs)} <kbd>A</kbd>`, words.captionHint, { do: 'captionHere' })}${this.#claim(state)}` : nothing}
-        ${draft && !isRecording ? html`${button('record', record, words.recordAnewHint, { do: 'record' })}` : nothing}
+        ${draft && !isRecording ? html`${button('record', record, words.recordAgainHint, { do: 'record' })}` : nothing}
         ${canUndo && !isRecording ? button('undo', words.undo, `${words.undo} (Ctrl+Z)`, { do: 'undo' }) : nothing}
         ${
           isRecording

@@ -7,7 +7,7 @@ import { englishBlock, englishEvent, englishFact, englishMessage, englishViolati
 // The engine reports only data. These functions add the English sentences.
 
 /** `eventAt` looks up an earlier event by its id. */
-export function tellEvent(
+export function toEventView(
   record: EventRecord,
   eventAt: (id: number) => Pick<EventRecord, 'id' | 'kind' | 'server' | 'step'> | undefined,
 ): EventView {
@@ -24,22 +24,22 @@ export function tellEvent(
 }
 
 /** The events that a simulation has reported. */
-export const tellEvents = (
+export const toEventViews = (
   records: EventRecord[],
   simulation: { events(since: number, limit: number): EventRecord[] },
-): EventView[] => records.map((record) => tellEvent(record, (id) => simulation.events(id, 1)[0]));
+): EventView[] => records.map((record) => toEventView(record, (id) => simulation.events(id, 1)[0]));
 
-export function tellMarker(record: MarkerRecord): Marker {
+export function toMarker(record: MarkerRecord): Marker {
   const { event: kind, data, server } = record;
   return Object.assign(record, { text: englishEvent({ kind, data, server } as EventPayload) }) as Marker;
 }
 
-export function tellMessage(record: MessageRecord): MessageView {
+export function toMessageView(record: MessageRecord): MessageView {
   const data = record.data as MessageData;
   return { ...record, data, summary: englishMessage(data, record.rpc) };
 }
 
-export function tellViolation(record: ViolationRecord): ViolationView {
+export function toViolationView(record: ViolationRecord): ViolationView {
   const { invariant, name } = record;
   const facts = record.facts as [Fact, Fact];
   const [first, second] = facts;
@@ -52,7 +52,7 @@ export function tellViolation(record: ViolationRecord): ViolationView {
 }
 
 /** `needsMajority` says whether the rule `majority` is on. */
-export function tellServer(record: ServerRecord, needsMajority: () => boolean): ServerView {
+export function toServerView(record: ServerRecord, needsMajority: () => boolean): ServerView {
   const { id } = record;
   const commitBlock = record.commitBlock as CommitBlock | null;
   const readBlock = record.readBlock as ReadBlock | null;
