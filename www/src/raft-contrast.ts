@@ -70,7 +70,6 @@ export class RaftContrast extends Base {
     },
     figure: () =>
       this.getAttribute('layout') === 'lesson' ? { ...LESSON, hasTabs: this.hasAttribute('main-view') } : null,
-    isPlain: () => false,
     start: () => (this.#controller.isLoaded ? null : this.getAttribute('start')),
     dropsCalls: true,
     onMount: () => {

@@ -30,7 +30,6 @@ const COMMON = anyModule(
   'engine/run',
   'engine/record-views',
   'engine/references',
-  'engine/seek-ahead',
   'engine/settled-change',
   'model/figure/display',
   'model/events/event-facts',
@@ -160,7 +159,6 @@ export const ALL_PARTS = {
 
 /** The modules whose text a stub replaces in dist/light/. So a stub may import only types. @type {Record<string, string>} */
 export const LIGHT_STUBS = {
-  'state/playback/plain': 'element/light/plain-playback',
   [BUILT_IN_RUNS]: 'element/light/built-in-runs',
 };
 

@@ -203,22 +203,15 @@ test('a closed element runs, whatever its poster holds', async () => {
   expect(problems).toEqual([]);
 });
 
-test('`cluster.seek` reaches any step of the script of a plain figure', async () => {
+test('a figure with only a scenario has run its script ahead, and has Back and Next', async () => {
   const { page, problems } = await post('<raft-playground scenario="figure-8"></raft-playground>');
-  await page.locator('[part~="node"]').first().waitFor();
-  const steps = page.locator('raft-playground').evaluate(({ cluster }: Figure) => {
-    if (!cluster) return [];
-    const { headStep } = cluster.frame().header;
-    try {
-      cluster.seek(1e6);
-    } catch {
-      // No script has that many steps.
-    }
-    const { step } = cluster.frame().header;
-    cluster.seek(20);
-    return [headStep, step, cluster.frame().header.step];
+  const figure = page.locator('raft-playground');
+  await figure.getByRole('button', { name: 'Next', exact: true }).waitFor();
+  const reached = figure.evaluate(({ cluster }: Figure) => {
+    cluster?.seek(20);
+    return cluster?.frame().header.step;
   });
-  await expect(steps).resolves.toEqual([0, 0, 20]);
+  await expect(reached).resolves.toBe(20);
   expect(problems).toEqual([]);
 });
 
@@ -248,7 +241,7 @@ test('with the scan off, nothing changes until `renderFences`, which can be call
   await expect.poll(() => page.innerHTML('main')).toBe(fence('elect S1'));
   await withScript(page, "renderFences(document.querySelector('main')); renderFences();");
   await expect.poll(() => seen(page)).toEqual(['elect S1']);
-  // Released programs may also render a part before they attach it.
+  // A program may also render a part before they attach it.
   const count = await withScript(
     page,
     `const part = document.createDocumentFragment();

@@ -28,7 +28,6 @@ export interface Tag {
   /** Where the run comes from. `text` is what `load()` was given. */
   source(text: string | undefined): Source;
   figure(): FigureOptions | null;
-  isPlain(): boolean;
   /** Whether the element shows only views that work with any recorded run. */
   isLight?(): boolean;
   /** The moment to go to when a new run has been opened. */
@@ -130,7 +129,6 @@ export class Controller {
         id: this.#id,
         speed: speedOf(element),
         figure: tag.figure,
-        isPlain: tag.isPlain,
         notify: tag.notify,
         reflect: (name, value) => this.#reflect(name, value),
       });
@@ -230,7 +228,6 @@ export class Controller {
   }
 
   seek(step: number): void {
-    this.later(({ store }) => store.attempt(() => store.playback?.recordUpTo(step)));
     this.withPlayer((player) => player.seek(step));
   }
 
@@ -327,7 +324,7 @@ export class Controller {
       const { store } = playground;
       const hasOtherViews = this.#frameKey('') !== this.#drawnKey.replace(/[^,]*$/, '');
       if (hasOtherViews && !this.#tag.isLight?.()) await store.loader.prepareAllViews();
-      const [kit] = await Promise.all([loadKit(language), store.run && store.playbacks.prepare(store.run)]);
+      const kit = await loadKit(language);
       if (!request.isLatest || playground !== this.playground) return;
       this.#drawnKey = this.#frameKey(language);
       playground.remount(moves ? moves.withMoves(kit) : kit);

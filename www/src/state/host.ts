@@ -9,8 +9,6 @@ import { SURFACES, type Surface } from './surface.js';
 export interface Markup {
   /** The element's options, if it is a figure. */
   figure(): FigureOptions | null;
-  /** Whether the markup uses only what release 0.1.0 had, so that the run must play as it did then. */
-  isPlain(): boolean;
   /** What the mounted views may offer. Read it as `store.surface`. */
   surface(): Surface;
 }
@@ -31,4 +29,4 @@ export interface Host {
 }
 
 /** For a store without an element. */
-export const NO_MARKUP: Markup = { figure: () => null, isPlain: () => false, surface: () => SURFACES.embedded };
+export const NO_MARKUP: Markup = { figure: () => null, surface: () => SURFACES.embedded };

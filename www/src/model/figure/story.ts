@@ -35,8 +35,6 @@ export interface Story {
   branch: number;
   /** The last recorded step. */
   headStep: number;
-  /** How many actions of the user on `branch` belong to the story. Default: none. */
-  actions?: number;
   /** The step at which the user left the story, if `branch` has inherited that action. */
   leftAt?: number | undefined;
   /** All captions of the run, also those outside `knots`. */
@@ -63,17 +61,6 @@ export function hasReached(position: Position, goal: Position): boolean {
 
 export const startOf = (story: Story): Knot => story.knots[0] as Knot;
 export const endOf = (story: Story): Knot => story.knots.at(-1) as Knot;
-
-/** The most that is added to the axis for a run that has continued after its story, as a part of the story's length. */
-const MAX_SEQUEL = 0.25;
-
-/** The story, with its axis extended to a later end of the run. */
-export function extendedTo(story: Story, end: Position): Story {
-  const last = endOf(story);
-  if (hasReached(last, end)) return story;
-  const length = Math.min(Math.max(end.timeMs - last.timeMs, 1), last.at * MAX_SEQUEL || Number.POSITIVE_INFINITY);
-  return { ...story, knots: [...story.knots, { step: end.step, timeMs: end.timeMs, at: last.at + length }] };
-}
 
 /** The caption that applies at a position. */
 export function momentAt({ moments }: Story, position: Position): Moment | undefined {

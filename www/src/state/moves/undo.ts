@@ -38,13 +38,13 @@ async function nameUndone({ store, run }: Context): Promise<string> {
 /** The number of steps before the user's first action in the scenario's story. */
 function stepThatLeftStory({ store, run }: Context): number | undefined {
   const story = store.playback?.known;
-  return story ? (story.leftAt ?? run.actions(story.branch, story.actions ?? 0, 1)[0]?.step) : undefined;
+  return story ? (story.leftAt ?? run.actions(story.branch, 0, 1)[0]?.step) : undefined;
 }
 
 /** The scenario's story goes on in the branch that has taken the place of its own. */
 function moveStory({ store: { playback }, run }: Context, { replaced }: Change, leftAt: number | undefined): void {
   if (!playback?.known || playback.known.branch !== replaced) return;
-  playback.known = { ...playback.known, branch: run.frame().header.branch, actions: 0, leftAt };
+  playback.known = { ...playback.known, branch: run.frame().header.branch, leftAt };
 }
 
 /** An action that an earlier release has stored says itself which change is in progress after its undo or redo. */

@@ -22,9 +22,9 @@ export abstract class Playback {
   readonly #known = signal<Story | null>(null);
   readonly #figure: () => FigureOptions | null;
   /** The user's first action on the story's branch, which is where the run leaves the story. */
-  protected readonly firstAction = computed(() => {
+  readonly #firstAction = computed(() => {
     const { known } = this;
-    return known ? this.store.cluster?.actions(known.branch, known.actions ?? 0, 1)[0] : undefined;
+    return known ? this.store.cluster?.actions(known.branch, 0, 1)[0] : undefined;
   });
 
   constructor(store: Store, run: Run, story: Story | null) {
@@ -53,11 +53,6 @@ export abstract class Playback {
     const { branch, step } = run.frame().header;
     if (branch !== known.branch || (can(run, 'baseline') && run.isModified)) return null;
     return step <= this.lastStepOf(known) ? known : null;
-  }
-
-  /** The story that a figure's timeline shows. */
-  get track(): Story | null {
-    return this.story;
   }
 
   /** The numbered captions that take the place of the timeline's marks. */
@@ -119,16 +114,13 @@ export abstract class Playback {
   /** Goes to the end of the timeline. */
   toEnd(): void {
     const { player, storyPlayer } = this.store;
-    if (this.story) storyPlayer?.show(Number.POSITIVE_INFINITY, this.track);
+    if (this.story) storyPlayer?.show(Number.POSITIVE_INFINITY);
     else player?.seek(this.run.frame().header.headStep);
   }
 
-  /** Executes the script up to a step that has not been played yet, so that `seek` can go there. */
-  recordUpTo(_step: number): void {}
-
   /**
-   * Returns to the story, by undoing a reader's moves and any actions on the story's own branch. A baseline design that
-   * the user has modified is replaced by a fresh run.
+   * Returns to the story, by undoing a reader's moves. A baseline design that the user has modified is replaced by a
+   * fresh run.
    */
   rejoin(): void {
     const { run } = this;
@@ -138,6 +130,6 @@ export abstract class Playback {
 
   /** The last step that is still in the story. */
   protected lastStepOf(story: Story): number {
-    return story.leftAt ?? this.firstAction.value?.step ?? Number.POSITIVE_INFINITY;
+    return story.leftAt ?? this.#firstAction.value?.step ?? Number.POSITIVE_INFINITY;
   }
 }

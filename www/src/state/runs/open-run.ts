@@ -1,6 +1,4 @@
-import { untracked } from '@preact/signals-core';
 import type { Run } from '../../engine/run.js';
-import { onSeekAhead } from '../../engine/seek-ahead.js';
 import { onSettledChange } from '../../engine/settled-change.js';
 import type { Hit } from '../../model/lab/breakpoints.js';
 import { PlayableRun } from '../moves/playable.js';
@@ -19,7 +17,7 @@ export class OpenRun {
   readonly monitor: RunMonitor;
   readonly summary: RunSummary;
   readonly #store: Store;
-  readonly #stopListening: (() => void)[];
+  readonly #stopListening: () => void;
   /** The breakpoint hit that the player is stopping at. */
   #hit: Hit | null = null;
 
@@ -46,27 +44,15 @@ export class OpenRun {
     });
     this.monitor = new RunMonitor(run, () => store.t, store.host, breaks);
     this.summary = new RunSummary(run, () => store.loader.newQuorumFinder());
-    this.#stopListening = [
-      // Notices the changes that a script makes through `element.cluster`. The monitor has already seen the store's own
-      // changes when this is called, so they are skipped.
-      onSettledChange(run, () => store.attempt(() => this.monitor.hasMoved && store.changed())),
-      onSeekAhead(run, (step) => untracked(() => this.#seekAhead(step))),
-    ];
+    // Notices the changes that a script makes through `element.cluster`. The monitor has already seen the store's own
+    // changes when this is called, so they are skipped.
+    this.#stopListening = onSettledChange(run, () => store.attempt(() => this.monitor.hasMoved && store.changed()));
   }
 
   /** Stops playing and listening. It does not dispose of the run. */
   close(): void {
-    for (const stop of this.#stopListening) stop();
+    this.#stopListening();
     this.player.dispose();
-  }
-
-  /**
-   * Plays the script up to a step that is about to be sought. A seek beyond the script's end will be refused and must
-   * leave the run unchanged, so nothing is played for it.
-   */
-  #seekAhead(step: number): void {
-    const { playback } = this.#store;
-    if (step <= (playback?.known?.headStep ?? 0)) playback?.recordUpTo(step);
   }
 
   #onSteps(): void {

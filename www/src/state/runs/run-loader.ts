@@ -196,7 +196,6 @@ export class RunLoader {
     let run: Run | null = null;
     try {
       run = await this.#openSource(source);
-      await store.playbacks.prepare(run);
       const link = source.text ?? source.src ?? '';
       const selection = selectionIn(link, run.frame().header.servers);
       if (!request.isLatest) {

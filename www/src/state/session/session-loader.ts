@@ -86,9 +86,7 @@ export class SessionLoader {
 
   /** Opens a run of that list. Resolves to `null` if it is damaged, and throws if a download fails. */
   async openStored(stored: StoredRun): Promise<StackedRun | null> {
-    const opened = await (await loadModule(import('./session-restore.js'))).openStoredRun(stored, this.#store);
-    if (opened) await this.#store.playbacks.prepare(opened.run);
-    return opened;
+    return (await loadModule(import('./session-restore.js'))).openStoredRun(stored, this.#store);
   }
 
   /** Restores the author's draft that was stored with a run of that list. */
@@ -189,7 +187,6 @@ export class SessionLoader {
     const runs = await loadModule(import('./session-restore.js'))
       .then(async ({ restore }) => {
         const restored = await restore(session, store);
-        if (restored) await store.playbacks.prepare(restored.shown.run);
         restored?.apply(request.isLatest);
         return restored;
       })

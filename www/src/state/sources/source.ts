@@ -70,14 +70,10 @@ const ONE_COMMENT = /^(?:#(?!v\d+:)|\/\/).*$/;
 const SNIFF_LENGTH = 20_000;
 const SCENARIO_DEFAULTS = { version: DEFAULT_JSON_VERSION, id: 'inline', title: 'Raft' };
 
-const fromTextForm = new WeakSet<Run>();
 const compiledLines = new WeakMap<Run, CompiledLine[]>();
 
 /** The lines of the text form that the run's script came from. It is empty for any other run. */
 export const linesOf = (run: Run): CompiledLine[] => compiledLines.get(run) ?? [];
-
-/** Whether the run's scenario was compiled from the text form. */
-export const isFromTextForm = (cluster: Cluster): boolean => fromTextForm.has(cluster);
 
 export async function openSource(source: Source): Promise<Run> {
   const cluster = await openRun(source);
@@ -151,9 +147,7 @@ async function openText(text: string, source: Source): Promise<Run> {
     if (!isScenario(parsed)) return openRecording(text, source);
     return openScenario(missingDefaults(parsed).length === 0 ? text : withDefaults(parsed), source);
   }
-  const cluster = await openTextForm(text, { seed: source.seed, rule: source.rule, variant: source.variant }, false);
-  fromTextForm.add(cluster);
-  return cluster;
+  return openTextForm(text, { seed: source.seed, rule: source.rule, variant: source.variant }, false);
 }
 
 async function openRecorded(text: string, { rule }: Source): Promise<Run> {

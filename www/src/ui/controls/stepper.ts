@@ -29,8 +29,7 @@ interface Progress {
 function readProgress(context: PanelContext<CoreStrings>): Progress | null {
   const { playback, story, run, storyPlayer, host, moves, surface } = context.store;
   const stops = playback?.known?.stops ?? [];
-  if (!run || stops.length < 2 || !host.markup.figure()?.controls || !surface.hasStepper || host.markup.isPlain())
-    return null;
+  if (!run || stops.length < 2 || !host.markup.figure()?.controls || !surface.hasStepper) return null;
   const { header } = run.frame();
   const reached = stops.filter((stop) => hasReached(header, stop)).length;
   const isPreview = reached > 1 && !storyPlayer?.hasBegun && story?.rest?.step === header.step;

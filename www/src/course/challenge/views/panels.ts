@@ -53,7 +53,7 @@ export function timeline({ store, t, root }: PanelContext<Strings>): RunPanel {
   return {
     update(run) {
       const { playing } = store.state;
-      const story = store.playback?.track ?? null;
+      const { story } = store;
       const { header } = run.frame();
       const label = playing ? t.pause : WORDS[languageIn(t.tag)].watchAgain;
       render(

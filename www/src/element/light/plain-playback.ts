@@ -1,3 +1,0 @@
-// Replaces state/playback/plain.ts in the light script. Only the engine's runs play continuously.
-
-export class PlainPlayback {}
