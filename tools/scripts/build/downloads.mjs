@@ -13,8 +13,6 @@ const BUILT_IN_RUNS = 'state/sources/built-in-runs';
 const PLAYABLE = 'element/looks/playable';
 const APPLICATION = 'element/looks/application';
 const VOTER_TABLE = 'panels/stage/voters/view';
-const RING_NOTES = 'panels/stage/labels/annotations-view';
-const ROWS_NOTES = 'panels/rows/paint/annotations';
 const NUMBER_WORDS = ['i18n/numbers', 'i18n/ranges'];
 /** @type {(language: 'en' | 'zh') => string[]} */
 const allWords = (language) => [`i18n/${language}/index`, `i18n/${language}/panels`];
@@ -127,13 +125,10 @@ export const LIGHT_PARTS = {
   rows: ['element/looks/rows-view'],
   ring: ['panels/stage/ring-panel'],
   voters: [VOTER_TABLE],
-  'notes:ring': [RING_NOTES],
-  'notes:rows': [ROWS_NOTES],
   diagram: ['panels/diagram/panel', 'i18n/en/panels/diagram', 'i18n/zh/panels/diagram'],
   sequence: ['panels/sequence/panel'],
-  // A script or a mention can ask for the voter table or a note at any time.
-  'on-demand:ring': [VOTER_TABLE, RING_NOTES],
-  'on-demand:rows': [ROWS_NOTES],
+  // A script or a mention can ask for the voter table at any time.
+  'on-demand:ring': [VOTER_TABLE],
   // For tooltips and announcements.
   'on-demand:diagram': [...allWords('en'), ...allWords('zh')],
   // For a violation without a sentence, for `poster()`, for pointing, and for an error in Chinese.

@@ -1,6 +1,6 @@
 // An author's notes and the option `hide`, in a page.
 
-import type { Page, Route } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { openPost } from '../support/baked-post.js';
@@ -41,45 +41,6 @@ for (const view of ['rows', 'ring'])
       await expect.poll(() => page.getByRole('img', { name: 'S1 → S2: Store it' }).count()).toBe(1);
       await expect.poll(() => figure(page).boundingBox()).toEqual(box);
     });
-
-const NOTE_CODE = /\/annotations[^/]*\.js$/;
-
-test.each(['rows', 'ring'])('"%s" downloads the code for notes only if a caption has one', async (view) => {
-  const requestsFor = async (story: string, shown: string) => {
-    const page = await openPost(site, `show ${view} caption\n${story}`, 680, '');
-    const requested: string[] = [];
-    page.on('request', (request) => requested.push(request.url()));
-    await page.addScriptTag({ type: 'module', url: 'raft-playground.js' });
-    await expect.poll(() => drawn(page, shown)).toBe(1);
-    // A poster waits for all that the views download.
-    await figure(page).evaluate((node: RaftPlayground) => node.poster());
-    return requested.filter((url) => NOTE_CODE.test(url));
-  };
-  await expect(requestsFor(STORY.replace(/^note.*/gm, ''), 'Leader')).resolves.toEqual([]);
-  await expect(requestsFor(STORY, '<b>leads</b>')).resolves.not.toEqual([]);
-});
-
-test.each(['rows', 'ring'])('without the code for notes, "%s" plays and says that they are missing', async (view) => {
-  const page = await openPost(site, `show ${view} caption\n${STORY}`, 680, '');
-  const box = await figure(page).boundingBox();
-  await page.route(NOTE_CODE, (route) => route.abort());
-  await page.addScriptTag({ type: 'module', url: 'raft-playground.js' });
-  await expect.poll(() => page.locator('.run-status').textContent()).toContain('Notes are missing');
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
-  await expect.poll(() => page.locator('p.caption').textContent()).toBe('S1 sends the entry.');
-  await expect.poll(() => page.locator('.run-status').textContent()).toContain('Notes are missing');
-  await expect.poll(() => figure(page).boundingBox()).toEqual(box);
-});
-
-test.each(['rows', 'ring'])('the poster of "%s" stays until the code for notes has arrived', async (view) => {
-  const page = await openPost(site, `show ${view} caption\n${STORY}`, 680, '');
-  const held = new Promise<Route>((resolve) => void page.route(NOTE_CODE, resolve, { times: 1 }));
-  await page.addScriptTag({ type: 'module', url: 'raft-playground.js' });
-  const request = await held;
-  await expect.poll(() => page.locator('.raft-poster text:visible', { hasText: '<b>leads</b>' }).count()).toBe(1);
-  await request.continue();
-  await expect.poll(() => drawn(page, '<b>leads</b>')).toBe(1);
-});
 
 const openEmbed = async (options: Record<string, string>) =>
   (await site.visit(`embed.html#${new URLSearchParams(options)}`)).page;

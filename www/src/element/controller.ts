@@ -19,8 +19,8 @@ export interface Tag {
   code(): Promise<ShellModule>;
   /** Downloads the code for the reader's moves, if the element allows any. */
   moves?(): Promise<{ withMoves(kit: Kit): Kit }> | false;
-  /** Downloads what the views need to show all that the poster does, so that the poster stays until it has arrived. */
-  views?(): Promise<unknown>;
+  /** Downloads a view without which the figure would be blank, so that the poster stays until it has arrived. */
+  views?(): Promise<unknown> | false;
   /** Starts the other downloads that the first run will need. */
   preload?(): void;
   /** Shows the element's children in place of a run. */

@@ -2,9 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { displayOf } from '../model/figure/display.js';
-import { rowsHeight } from '../panels/rows/height.js';
 import { layOutStep } from '../panels/rows/layout/step.js';
-import { drawRows } from '../panels/rows/rows.js';
+import { drawRows, rowsHeight } from '../panels/rows/rows.js';
 import { fullHeight, minimumSize } from '../panels/stage/geometry/geometry.js';
 import { noteRoomPx } from '../panels/stage/labels/note-lane.js';
 import { distanceTo, overlap } from '../panels/stage/labels/placement.js';

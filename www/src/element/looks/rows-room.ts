@@ -4,8 +4,7 @@ import { atHead } from '../../engine/run.js';
 import { displayOf } from '../../model/figure/display.js';
 import { captionHighlights } from '../../model/figure/highlight.js';
 import { endOf } from '../../model/figure/story.js';
-import type { RowsScene } from '../../panels/rows/facts/facts.js';
-import { rowsHeight } from '../../panels/rows/height.js';
+import { type RowsScene, rowsHeight } from '../../panels/rows/rows.js';
 import { rulesEverOffOnBranch } from '../../state/queries/modified.js';
 
 /** The height of a drawing below the rows. */

@@ -3,7 +3,7 @@ import type { CoreStrings } from '../../i18n/index.js';
 import { mainViolation } from '../../model/cluster/invariants.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
 
-/** Says that a figure's run is not Raft as published, which property it has violated, and that its notes are missing. */
+/** Says that a figure's run is not Raft as published, and which property it has violated. */
 export function mount({ store, t, root }: PanelContext<CoreStrings>): RunPanel {
   return {
     update() {
@@ -15,11 +15,8 @@ export function mount({ store, t, root }: PanelContext<CoreStrings>): RunPanel {
         : rulesOff.length > 0
           ? html`<span class="modified" title=${t.modifiedHint(rulesOff.map(({ name }) => t.ruleName(name)))}>${t.modified(rulesOff.length)}</span>`
           : nothing;
-      const missing = store.state.areNotesMissing
-        ? html`<span class="notes-missing" role="status">${t.figure.notesMissing}</span>`
-        : nothing;
       render(
-        html`${label}${violation ? html`<span class="violated">${t.figure.violated(t.invariantName(violation.invariant, violation.name), violation.invariant)}</span>` : nothing}${missing}`,
+        html`${label}${violation ? html`<span class="violated">${t.figure.violated(t.invariantName(violation.invariant, violation.name), violation.invariant)}</span>` : nothing}`,
         root,
       );
     },

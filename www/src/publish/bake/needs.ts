@@ -64,8 +64,6 @@ export function needsOf(runs: RecordedRun[], attributes: Attributes, prose: stri
     parts.push('ring');
     if (runs.some((run) => mostRows(run, null, isAsked) > 0)) parts.push('voters');
   }
-  if (targetsOf(highlight, 'note').length > 0)
-    for (const view of viewsIn(figure.show)) if (view === 'ring' || view === 'rows') parts.push(`notes:${view}`);
   if (drawingHost(figure.show)) parts.push(...drawings.map((name) => `drawing:${name}` as const));
   // The key Q shows them too.
   if (hasEvents) parts.push('quorums');

@@ -27,7 +27,6 @@ export type Part =
       | 'engine'
     )
   | `${'words' | 'application'}:${'en' | 'zh'}`
-  | `notes:${'ring' | 'rows'}`
   | `${'drawing' | 'built-in'}:${string}`;
 
 /** What the command says about a place in a page. */

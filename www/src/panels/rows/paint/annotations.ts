@@ -2,9 +2,7 @@
 
 import { calloutMarks, leaderOf } from '../../../ui/graphics/callout.js';
 import { n } from '../../../ui/graphics/marks.js';
-import { type Anchor, type PlacedAnnotation, placeAnnotations } from '../layout/annotations.js';
-import type { Routes } from '../layout/routes.js';
-import type { StepLayout } from '../layout/step.js';
+import type { Anchor, PlacedAnnotation } from '../layout/annotations.js';
 import type { View } from '../layout/view.js';
 import type { Canvas } from './canvas.js';
 
@@ -12,11 +10,7 @@ const BRACKET = { gapPx: 3, px: 4, insetPx: 1.5 };
 /** A line ends at least this far from the ends of its text. */
 const END_PX = 16;
 
-export function paintAnnotations(canvas: Canvas, layout: StepLayout, routes: Routes): void {
-  for (const note of placeAnnotations(layout, routes)) paintAnnotation(canvas, note, layout.plan.view);
-}
-
-function paintAnnotation(canvas: Canvas, note: PlacedAnnotation, { palette }: View): void {
+export function paintAnnotation(canvas: Canvas, note: PlacedAnnotation, { palette }: View): void {
   const { callout, anchor, left, top, tie } = note;
   const leader = (anchor.left < anchor.right ? bracketOf(anchor) : '') + (tie === 'listed' ? '' : lineOf(note));
   canvas.marks.push(
