@@ -1,4 +1,4 @@
-// A figure keeps the height that it had in 0.1.9, so that no published page moves.
+// The heights of figures, baked and live, in a wide and a narrow column.
 
 import { readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -39,7 +39,7 @@ beforeAll(async () => {
 const heightsOf = (page: Page, selector = 'raft-playground') =>
   page.locator(selector).evaluateAll((all: HTMLElement[]) => all.map((one) => one.offsetHeight));
 
-test.each(['baked', 'live'])('20 %s figures have the heights of 0.1.9', async (kind) => {
+test.each(['baked', 'live'])('20 %s figures have their expected heights', async (kind) => {
   expect(texts).toHaveLength(20);
   const { page, problems } = await visit(`${await serve(project.folder)}${kind}/`);
   await showFigures(page);

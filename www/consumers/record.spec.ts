@@ -95,7 +95,7 @@ const node = (...args: string[]) =>
 const progress = (prefix: string) =>
   new RegExp(`^${Array.from({ length: 11 }, (_, i) => `${prefix}: recording [\\d,]+ steps: ${10 * i}%\\n`).join('')}$`);
 
-test('25 servers for 90 s are recorded, as in 0.1.2, with progress', async () => {
+test('25 servers for 90 s are recorded, with progress', async () => {
   await writeFile(project.at('long.raft'), 'servers 25\nelect S1\nwait 60s\nwait 30s\n> S1 still leads.');
   const { stdout, stderr } = await node(
     'node_modules/.bin/raft-playground',

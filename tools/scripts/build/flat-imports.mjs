@@ -1,4 +1,5 @@
 // A browser learns of an import only when the importing file has arrived, so each level of imports costs a round of requests.
+// This plugin saves those rounds: a recorded figure requests its view, that view's imports and its recording together.
 
 import { posix } from 'node:path';
 import { PRELOADS } from './downloads.mjs';

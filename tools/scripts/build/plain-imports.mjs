@@ -1,3 +1,5 @@
+// Saves every page the download of Vite's preload helper, which has nothing to preload here.
+
 import { mustMatch } from './must-match.mjs';
 
 const HELPER = 'vite/preload-helper.js';

@@ -1,4 +1,5 @@
 // Node prints the source line of an uncaught error before its message, and a minified line can have tens of kilobytes.
+// Wrapping the lines saves the user from scrolling past that to find the message.
 
 import { decode, encode } from '@jridgewell/sourcemap-codec';
 import { parse, tokTypes } from 'acorn';

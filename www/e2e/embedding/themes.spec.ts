@@ -1,4 +1,4 @@
-// On another author's page, each public custom property reaches the kind of thing that it reached in 0.1.7.
+// On another author's page, each public custom property reaches the things that it styles.
 
 import { readFileSync } from 'node:fs';
 import type { Locator } from 'playwright-core';

@@ -1,4 +1,4 @@
-// Before 0.1.10, an address did not mark its generated captions, so only their wording tells them from typed ones.
+// Reads stored addresses from before 0.1.10. They did not mark their generated captions, so only their wording tells them from typed ones.
 
 import { overwritten } from '../../narration/phrases/logs.js';
 import type { Language } from '../../util/language.js';

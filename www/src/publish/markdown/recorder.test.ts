@@ -37,7 +37,7 @@ test.each([TEXT, 'scenario split-brain', '{ "cluster": { "servers": 3 } }'])('%j
 });
 
 // www/consumers/record.spec.ts records this run to its end.
-test('the recording of 25 servers for 90 s begins, as it did in 0.1.2', async () => {
+test('the recording of 25 servers for 90 s begins', async () => {
   const stop = (line: string) => {
     throw new Error(line);
   };

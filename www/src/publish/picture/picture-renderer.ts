@@ -5,7 +5,7 @@ import type { OnProgress } from '../poster/sequence.js';
 import { captionNumbers, documentOf, type Layout, layoutsOf, type RecordedFigure, type Theme } from './picture.js';
 import { PictureError, type PictureProblem } from './picture-problems.js';
 
-// The Embed page takes these from here too, because this module has its own copy of the views' code: see vite.config.ts.
+// The Embed page takes these from here too, so that they arrive in one download.
 export { chooseFiles } from '../bake/package-files.js';
 export { bakeStandalone } from '../bake/standalone.js';
 export { pictureAttributes } from './picture-input.js';

@@ -180,7 +180,7 @@ test.for([
   ['long-log', 250, 281],
   ['long-values', 220, 168],
   ['snapshot', 220, 108],
-] as const)('%s has the heights that 0.1.12 gave it', async ([name, ring, logs]) => {
+] as const)('%s reserves the expected heights for the ring and the logs', async ([name, ring, logs]) => {
   const recorded = await record(new Map(POSTS).get(name) as string);
   const { figure } = stillAt(recorded, undefined, 'en');
   expect(sizeOf(runsIn(recorded.recording), figure, '', false, 'en').heights).toMatchObject({ ring, logs });
