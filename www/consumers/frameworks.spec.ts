@@ -51,8 +51,8 @@ async function open(framework: string, props: Props, { isDefinedLate = false } =
   };
 }
 
-describe.for(['React', 'Vue', 'Svelte'])('%s', (framework) => {
-  const options = framework === 'Svelte' ? {} : { tags: 'quick' };
+describe.for(['React', 'Preact', 'Vue', 'Svelte'])('%s', (framework) => {
+  const options = framework === 'React' || framework === 'Vue' ? { tags: 'quick' } : {};
 
   test.for([false, true])(
     'highlight is a prop and stays a method (defined late: %s)',
@@ -74,27 +74,28 @@ describe.for(['React', 'Vue', 'Svelte'])('%s', (framework) => {
     },
   );
 
-  test('autoplay and rest take booleans, strings and numbers', options, async () => {
-    const { figure, problems, change, isPlaying, caption } = await open(framework, {
-      ...FIGURE,
-      autoplay: false,
-      rest: true,
-    });
-    await expect.poll(caption).toBe('Two.');
-    await expect(isPlaying()).resolves.toBe(false);
+  test.for([false, true])(
+    'flags take booleans, strings and numbers (defined late: %s)',
+    options,
+    async (isDefinedLate) => {
+      const props = { ...FIGURE, autoplay: false, controls: false, rest: true };
+      const { figure, problems, change, isPlaying, caption } = await open(framework, props, { isDefinedLate });
+      await expect.poll(caption).toBe('Two.');
+      await expect(isPlaying()).resolves.toBe(false);
 
-    await change({ rest: 1 });
-    await expect.poll(caption).toBe('One.');
-    await change({ rest: '' });
-    await expect.poll(caption).toBe('Two.');
-    await change({ autoplay: true, rest: false });
-    await expect.poll(isPlaying).toBe(true);
-    await change({ lang: 'zh' });
-    await expect.poll(() => figure.evaluate((it) => it.matches('[lang="zh"]:not([autoplay],[rest])'))).toBe(true);
-    await change({});
-    await expect.poll(() => figure.getAttribute('lang')).toBeNull();
-    expect(problems).toEqual([]);
-  });
+      await change({ rest: 1 });
+      await expect.poll(caption).toBe('One.');
+      await change({ rest: '' });
+      await expect.poll(caption).toBe('Two.');
+      await change({ autoplay: true, rest: false });
+      await expect.poll(isPlaying).toBe(true);
+      await change({ lang: 'zh' });
+      await expect.poll(() => figure.evaluate((it) => it.matches('[lang="zh"]:not([autoplay],[rest])'))).toBe(true);
+      await change({});
+      await expect.poll(() => figure.getAttribute('lang')).toBeNull();
+      expect(problems).toEqual([]);
+    },
+  );
 });
 
 test('in Preact, a prop that is null or has gone leaves no attribute', { tags: 'quick' }, async () => {
@@ -105,6 +106,19 @@ test('in Preact, a prop that is null or has gone leaves no attribute', { tags: '
   await expect.poll(present).toEqual(['loop', 'controls', 'start']);
   await change({ controls: undefined });
   await expect.poll(present).toEqual([]);
+  expect(problems).toEqual([]);
+});
+
+test('a Preact figure beside a Vue component stays a paused figure, and takes a bare `allow`', async () => {
+  const { page, figure, problems, change, isPlaying } = await open('Preact', FIGURE);
+  await page.evaluate(() => {
+    // Vue announces itself with this global.
+    Object.assign(globalThis, { __VUE__: true });
+    document.createElement('raft-playground');
+  });
+  await change({ controls: null, autoplay: null, allow: true });
+  await figure.getByRole('button', { name: 'Write' }).waitFor();
+  await expect(isPlaying()).resolves.toBe(false);
   expect(problems).toEqual([]);
 });
 

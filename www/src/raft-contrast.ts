@@ -1,7 +1,8 @@
-import { languageOf } from './element/attributes.js';
+import { languageOf, normalizeChange } from './element/attributes.js';
 import { Controller } from './element/controller.js';
+import { dispatch } from './element/dispatch.js';
 import { showLoadFailure } from './element/load-failure.js';
-import { defineProperties } from './element/properties.js';
+import { defineLang } from './element/properties.js';
 import { json } from './engine/arguments.js';
 import type { BaselineRun } from './engine/baseline-run.js';
 import type { ContrastCluster } from './engine/contrast.js';
@@ -11,7 +12,17 @@ import type { RaftMoment } from './raft-playground.js';
 /** On a server, importing this file defines nothing. */
 const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
 
-const OBSERVED_ATTRIBUTES = ['scenario', 'variant', 'start', 'end', 'layout', 'lang', 'highlight', 'main-view'];
+const OBSERVED_ATTRIBUTES = [
+  'scenario',
+  'variant',
+  'start',
+  'end',
+  'layout',
+  'lang',
+  'theme',
+  'highlight',
+  'main-view',
+];
 
 const LESSON: FigureOptions = {
   show: 'ring history',
@@ -78,8 +89,7 @@ export class RaftContrast extends Base {
     },
     onDownloadFailure: () => showLoadFailure(this, languageOf(this)),
     notify: (type, detail) => {
-      const notify = (detail?: unknown) =>
-        this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
+      const notify = (detail?: unknown) => dispatch(this, type, detail);
       // Its listeners find `start` and the queued calls applied.
       if (type === 'ready') this.#controller.later(() => notify());
       else if (type === 'momentchange' || type === 'playingchange') notify(detail);
@@ -99,7 +109,7 @@ export class RaftContrast extends Base {
   }
 
   attributeChangedCallback(name: string, before: string | null, after: string | null): void {
-    if (before === after) return;
+    if (!normalizeChange(this, name, before, after) || name === 'theme') return;
     if (name === 'highlight') {
       this.#highlight();
       return;
@@ -188,7 +198,7 @@ export class RaftContrast extends Base {
   }
 }
 
-defineProperties(RaftContrast, ['lang']);
+defineLang(RaftContrast);
 
 /** If a page loads two versions, the first one defines the element. */
 if (globalThis.customElements && !customElements.get('raft-contrast')) {

@@ -87,6 +87,7 @@ export const SITE_CHUNKS = [
     test: anyModule(
       'element/attributes',
       'element/controller',
+      'element/dispatch',
       'element/load-failure',
       'element/properties',
       'ui/sheet',

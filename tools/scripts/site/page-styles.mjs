@@ -7,7 +7,7 @@ import { at } from '../build/paths.mjs';
 function pageStyles() {
   const read = (/** @type {string} */ name) => readFileSync(at('www/src/element', name), 'utf8');
   const [hostRules = ''] = read('size.css').split('\n.poster');
-  const sizes = hostRules.replace(/:host\((.*)\)/g, 'raft-playground:not(:defined)$1');
+  const sizes = hostRules.replace(/:host\(\s*([^{]*)\)/g, 'raft-playground:not(:defined)$1');
   return `@media (scripting: enabled) {\n${sizes}}\n${read('page.css')}`
     .replace(/\/\*[\s\S]*?\*\//g, '')
     .replace(/\n\s*/g, ' ')

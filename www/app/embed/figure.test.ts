@@ -18,3 +18,14 @@ test.each([
     expect.stringContaining(message),
   ]);
 });
+
+test.each([
+  ['false', 'none'],
+  ['0', 'none'],
+  ['No', 'none'],
+  ['off', 'none'],
+  ['None', 'none'],
+  ['1', 'full'],
+])('controls=%s means %s', (value, controls) => {
+  expect(parseFigure({ search: '', hash: `#controls=${value}` }).figure.attributes).toEqual({ controls });
+});

@@ -2,6 +2,7 @@
 
 import { RaftError } from '../../src/engine/error.js';
 import { closestName } from '../../src/engine/spelling.js';
+import { normalAttributes } from '../../src/model/figure/attribute-values.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 
 export interface Figure {
@@ -16,6 +17,8 @@ export const RUN_OPTIONS = ['scenario', 'variant', 'rule', 'src', 'servers', 'sp
 /** An option of `embed.html` alone: the colours that `embed-resize.js` reports win over `theme`. */
 export const FOLLOW_PAGE = 'follow-page';
 const FLAGS = ['loop', 'autoplay', 'compare', FOLLOW_PAGE];
+const NO = /^(0|false|no|off)$/i;
+const YES = /^(1|true|yes|on)$/i;
 /** `home` is not among them: whoever writes an address must not choose where this site's links lead. */
 const OPTIONS = [
   ...[...RUN_OPTIONS, ...FLAGS, 'script', 'source', 'recorded', 'show', 'start', 'end', 'rest', 'highlight'],
@@ -45,12 +48,14 @@ export function parseFigure({ search, hash }: { search: string; hash: string }):
     if (link.length > 0 && LINK_PARTS.includes(name)) link.push(pair(name, value));
     else if (!OPTIONS.includes(name)) errors.push(unknownOption(name));
     else if (name === 'script' || name === 'source') figure.script = value;
+    else if (name === 'controls' && NO.test(value)) figure.attributes[name] = 'none';
+    else if (name === 'controls' && YES.test(value)) figure.attributes[name] = 'full';
     else if (!FLAGS.includes(name)) figure.attributes[name] = value;
-    else if (/^(0|false|no|off)$/.test(value)) delete figure.attributes[name];
+    else if (NO.test(value)) delete figure.attributes[name];
     else figure.attributes[name] = '';
   }
   if (link.length > 0) figure.attributes.src = `#${link.join('&')}`;
-  return { figure, errors };
+  return { figure: { ...figure, attributes: normalAttributes(figure.attributes) }, errors };
 }
 
 /** The inverse. Everything goes into the hash, which is not sent to the server and so has no length limit there. */

@@ -1,7 +1,9 @@
 // embed.html: shows the figure that its address describes, and reports its height to the page around it.
 
 import '../../src/raft-playground.js';
-import { optionsIn } from '../../src/model/text-form/options.js';
+import { isFromFile } from '../../src/element/attributes.js';
+import { optionsIn, optionsInFile } from '../../src/model/text-form/options.js';
+import { peekText } from '../../src/state/sources/file-text.js';
 import { followElements } from '../console.js';
 import { createFigure, FOLLOW_PAGE, parseFigure } from './figure.js';
 import { mirrorColours, type PageColours } from './page-colours.js';
@@ -24,9 +26,15 @@ const home: Promise<string> = fetch('home.json')
   .then(({ home }) => (home === 'index.html' ? './' : (home ?? '')))
   .catch(() => '');
 
-function show(): void {
+async function show(): Promise<void> {
+  const { href } = location;
   const { figure, errors } = parseFigure(location);
-  const attributes = { ...optionsIn(figure.script ?? ''), ...figure.attributes };
+  const { src } = figure.attributes;
+  // The page's defaults must not override the option lines of a file.
+  const file = isFromFile({ src, script: figure.script }) ? await peekText(src as string) : undefined;
+  if (href !== location.href) return;
+  const { allow: _, ...ofFile } = optionsInFile(file ?? '');
+  const attributes = { ...optionsIn(figure.script ?? ''), ...ofFile, ...figure.attributes };
   attributes.show ??= 'ring logs caption';
   document.documentElement.lang = attributes.lang ?? 'en';
   document.documentElement.dataset.theme = attributes.theme ?? 'auto';
@@ -64,7 +72,7 @@ function report(height: number): void {
 }
 
 followElements();
-show();
+void show();
 addEventListener('hashchange', show);
 addEventListener('resize', updateHeight);
 // In the next frame, because `updateHeight` may resize what is observed.

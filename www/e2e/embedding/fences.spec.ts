@@ -288,12 +288,6 @@ test('`source` holds a scenario, and a new one brings its own options', async ()
   expect(problems).toEqual([]);
 });
 
-test('an element whose child script was stripped is a free cluster', async () => {
-  const { page, problems } = await post('<raft-playground show="ring logs caption"></raft-playground>');
-  await expect.poll(() => page.locator('[part~="node"]').count()).toBe(5);
-  expect(problems).toEqual([]);
-});
-
 test.each([
   ['en', '', 'Markdown has put this figure’s end tag into a paragraph'],
   ['zh', '<a href="embed.html">Open</a> ', 'Markdown 把这张交互图的结束标签放进了段落'],
@@ -309,10 +303,12 @@ test.each([
   expect(last?.y).toBeLessThan((host?.y ?? 0) + (host?.height ?? 0));
 });
 
-test('a missing end tag gets a warning, and a poster or a fallback gets none', async () => {
+test('what follows a self-closed element stays visible, and a poster or a fallback stays inside', async () => {
   const endings = {
     paragraph: '/>\n<p>The rest.</p>\n',
     minified: '/><h2>More</h2><p>The rest.</p>',
+    list: '/>\n<ul><li>The rest.</li></ul>\n',
+    captioned: '/><figcaption>The rest.</figcaption>',
     empty: '/>\n',
     poster: '><img src="icon.svg" alt=""><a href="embed.html">Open</a></raft-playground>',
     indented: '>\n  <p>One.</p>\n  <p>Two.</p>\n</raft-playground>',
@@ -326,11 +322,21 @@ test('a missing end tag gets a warning, and a poster or a fallback gets none', a
       `<${tag}>\n<raft-playground id="${tag}" hidden show="ring">\n<p>Fallback.</p>\n</raft-playground></${tag}>`,
   );
   const { page } = await post([...wrapped, ...body].join(''));
-  const warned: unknown[] = [];
-  page.on('console', (message) => {
-    if (message.type() === 'warning' && message.text().includes('</raft-playground>'))
-      warned.push(message.args()[1]?.evaluate(({ id }) => id));
+  await expect.poll(() => page.locator('div > :visible', { hasText: 'The rest.' }).count()).toBe(4);
+  const filled = page.locator('raft-playground:not(:empty)').evaluateAll((all) => all.map(({ id }) => id));
+  await expect(filled).resolves.toEqual(['figure', 'div', 'empty', 'poster', 'indented', 'followed']);
+});
+
+test('a figure comes back after a tool has morphed the page to its new HTML', async () => {
+  const { page, problems } = await post(`${fence('elect S1')}<p>old</p>`);
+  await expect.poll(() => seen(page)).toEqual(['elect S1', 'text: old']);
+  // Such a tool keeps the nodes that the new HTML has too, and resets their attributes.
+  await page.locator('main').evaluate((main) => {
+    main.querySelector('raft-playground')?.remove();
+    main.querySelector('pre')?.removeAttribute('style');
+    main.querySelector('p')?.replaceChildren('new');
   });
-  await page.reload();
-  await expect.poll(() => Promise.all(warned)).toEqual(['paragraph', 'minified']);
+  await expect.poll(() => seen(page)).toEqual(['elect S1', 'text: new']);
+  await page.locator('[part~="node"]').first().waitFor();
+  expect(problems).toEqual([]);
 });

@@ -41,7 +41,7 @@ for (const viewport of [
     await page.addInitScript(() => {
       const noted = { shift: 0, errors: [] as unknown[] };
       Object.assign(globalThis, { noted });
-      addEventListener('error', (event) => noted.errors.push((event as unknown as CustomEvent).detail));
+      document.addEventListener('error', (event) => noted.errors.push((event as unknown as CustomEvent).detail));
       if (!PerformanceObserver.supportedEntryTypes.includes('layout-shift')) return;
       new PerformanceObserver((list) => {
         for (const entry of list.getEntries()) noted.shift += (entry as PerformanceEntry & { value: number }).value;

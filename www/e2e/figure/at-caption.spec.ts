@@ -115,7 +115,7 @@ test('with an earlier start, their history shows', async () => {
   await expect.poll(count('.commit-bar')).toBe(3);
 });
 
-test('given logs play from their first caption, and load() opens them at 0 ms', async () => {
+test('given logs play from their first caption, also after load()', async () => {
   const source = 'logs 1 2 4 | 1 2 | 1 2 | 1 | 1 3\ntimeout S4\n> One.\nelect S5\n> Two.';
   const { page } = await site.visit('about:blank', { alone: true });
   const body = `<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="data:,">
@@ -132,7 +132,8 @@ test('given logs play from their first caption, and load() opens them at 0 ms', 
     await it.load(text);
     return it.cluster?.frame().header.timeMs;
   }, source);
-  expect(loaded).toBe(0);
+  expect(loaded).toBeGreaterThan(0);
+  await expect.poll(() => page.getAttribute('#loads', 'start')).toBe('1');
 });
 
 test('the diagram of given logs begins with them', async () => {

@@ -4,7 +4,7 @@ import { Requests, type RequestToken } from '../state/runs/requests.js';
 import type { Notify } from '../state/runs/run-monitor.js';
 import type { Source } from '../state/sources/source.js';
 import { canRender } from '../ui/sheet.js';
-import { languageOf, speedOf } from './attributes.js';
+import { isFromFile, languageOf, speedOf } from './attributes.js';
 import type { Kit } from './shell/look.js';
 import type { Playground, PlaygroundOptions } from './shell/playground.js';
 
@@ -27,6 +27,8 @@ export interface Tag {
   poster(): ShadowRoot;
   /** Where the run comes from. `text` is what `load()` was given. */
   source(text: string | undefined): Source;
+  /** Takes the option lines of a text from `src` or `load()`, which may change the attributes. `undefined`: there is none. */
+  adoptFile?(text: string | undefined): void;
   figure(): FigureOptions | null;
   /** Whether the element shows only views that work with any recorded run. */
   isLight?(): boolean;
@@ -73,6 +75,8 @@ export class Controller {
   #completedRequest: RequestToken | null = null;
   /** Whether attributes have changed since the source was last read. */
   #isSourceStale = false;
+  /** The `src` whose download has failed and left the element without a run. Its option lines are unknown. */
+  #unreadSrc: string | null = null;
   /** The `#frameKey` of the frame that is drawn. */
   #drawnKey = '';
   readonly #drawRequests = new Requests();
@@ -129,7 +133,12 @@ export class Controller {
         id: this.#id,
         speed: speedOf(element),
         figure: tag.figure,
-        notify: tag.notify,
+        notify: (type, detail) => {
+          // "Try again" has opened the file without its option lines, so it is opened once more with them.
+          const src = type === 'ready' && this.#isSettled && this.playground?.store.loader.source.src;
+          if (src === this.#unreadSrc) this.update(true);
+          else tag.notify(type, detail);
+        },
         reflect: (name, value) => this.#reflect(name, value),
       });
       this.#drawnKey = this.#frameKey(language);
@@ -292,12 +301,29 @@ export class Controller {
     const request = this.#runRequests.begin();
     const { store } = playground;
     const loaded = this.#loaded;
+    const isCurrent = () => this.playground === playground && request.isLatest;
+    if (tag.adoptFile) {
+      const source = tag.source(loaded?.text);
+      const isFile = isFromFile(source);
+      store.loader.cancel();
+      const text = isFile ? await playground.readFile(source) : undefined;
+      if (!isCurrent()) return;
+      if (this.#isSourceStale) return this.#open(keep);
+      this.#unreadSrc = isFile && text === undefined ? (source.src ?? null) : null;
+      tag.adoptFile(text);
+      // The source is read below, with the attributes that the text has set.
+      this.#isSourceStale = false;
+      if (text) await this.#redraw();
+      if (!isCurrent()) return;
+      if (this.#isSourceStale) return this.#open(keep);
+    }
     const isNew = await store.loader.open(tag.source(loaded?.text), keep);
     if (this.playground !== playground) return;
     if (this.#isSourceStale) return this.#open();
     // A newer request will handle the queued calls.
     if (!request.isLatest) return;
     this.#completedRequest = request;
+    if (store.run) this.#unreadSrc = null;
     // Ready even if no run opened, so that the page can request another source after an invalid one.
     this.#state = 'ready';
     void this.#redraw();

@@ -72,7 +72,10 @@ function update(changes: MutationRecord[]): void {
 /** Keeps a figure beside its block, and removes it once the block is gone or its text has changed. */
 function syncFigure(fence: Fence): void {
   const { pre, box, anchor, figure, isTaken } = fence;
+  // A tool that morphs the page to its new HTML removes the figure, and also the style that hides the block.
+  const isMorphed = pre.isConnected && !figure.isConnected && box.style.display !== 'none';
   const isCurrent =
+    !isMorphed &&
     (pre.getRootNode() === figure.getRootNode() || (isTaken && (pre.isConnected || !figure.isConnected))) &&
     isBlock(pre) &&
     (pre.textContent === fence.content || textOf(readLines(DOM, pre)) === figure.getAttribute('source'));

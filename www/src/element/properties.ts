@@ -1,44 +1,34 @@
-// Properties that write an element's attributes, for the props of React, Vue and Svelte.
+// Properties that write an element's attributes.
 //
-// A framework assigns a prop if the element has a member of that name, and otherwise writes it as an attribute. So without
-// a property, Vue would write `autoplay="false"`, and React would assign `highlight` over the method.
-// The properties are not declared in the types, because a subclass may have a method or a field of the same name.
+// A framework assigns a prop if the element has a member of that name, and otherwise writes it as an attribute. `lang` and
+// `highlight` are such members. Without these properties, React would assign `highlight` over the method.
 
-/**
- * Whether the page uses Vue or Svelte, which write a boolean as text unless the element has a property for it.
- * Other pages must not get such properties: Preact would assign `""` for a prop that is `null`, and so turn it on.
- */
-export const writesBooleansAsText = (): boolean => '__VUE__' in globalThis || '__svelte' in globalThis;
-
-/** Gives the class a property for each of these attributes that has none yet. */
-export function defineProperties({ prototype }: { prototype: HTMLElement }, attributes: readonly string[]): void {
-  for (const name of attributes.filter((name) => !Object.hasOwn(prototype, name)))
-    Object.defineProperty(prototype, name, {
-      configurable: true,
-      get(this: HTMLElement): unknown {
-        // The inherited `lang` is a string even without its attribute.
-        return Reflect.get(HTMLElement.prototype, name, this) ?? this.getAttribute(name);
-      },
-      set(this: HTMLElement, value: unknown): void {
-        // A page may add a method of that name.
-        if (typeof value === 'function') shareWithAttribute(this, name, value);
-        else writeAttribute(this, name, value);
-      },
-    });
+/** Makes `lang` remove its attribute for an empty value, so that the element follows the page's language again. */
+export function defineLang({ prototype }: { prototype: HTMLElement }): void {
+  Object.defineProperty(prototype, 'lang', {
+    configurable: true,
+    get(this: HTMLElement): string {
+      return this.getAttribute('lang') ?? '';
+    },
+    set(this: HTMLElement, value: unknown): void {
+      writeAttribute(this, 'lang', value || null);
+    },
+  });
 }
 
 /**
  * Lets a method share its name with an attribute: assigning a function replaces the method, and any other value sets the
  * attribute. The property is on the element itself, so that it also covers the method of a subclass.
  */
-export function shareWithAttribute(element: HTMLElement, name: string, method?: unknown): void {
-  let replacement = method;
+export function shareWithAttribute(element: HTMLElement, name: string): void {
+  let replacement: unknown;
   Object.defineProperty(element, name, {
     configurable: true,
     get: (): unknown => replacement ?? Object.getPrototypeOf(element)[name],
     set(value: unknown): void {
       if (typeof value === 'function') replacement = value;
-      else writeAttribute(element, name, value);
+      // Preact assigns `""` for a prop that has gone.
+      else writeAttribute(element, name, value || null);
     },
   });
 }
@@ -53,7 +43,8 @@ export function takeEarlyValues(element: HTMLElement, attributes: readonly strin
   return early;
 }
 
-function writeAttribute(element: HTMLElement, name: string, value: unknown): void {
-  if (value === false || value === null || value === undefined) element.removeAttribute(name);
-  else element.setAttribute(name, value === true ? '' : String(value));
+/** `null` removes the attribute. */
+export function writeAttribute(element: Element, name: string, value: unknown): void {
+  if (value === null) element.removeAttribute(name);
+  else element.setAttribute(name, String(value));
 }

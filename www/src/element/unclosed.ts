@@ -1,6 +1,8 @@
 // If Markdown puts an element's end tag into a paragraph, browsers ignore that tag. The element then holds that paragraph,
 // which is empty or has the fallback, and the rest of the post.
 
+import { CHILD_SCRIPT } from '../model/figure/script-in-place.js';
+
 const AFTER_EMPTY = ':scope > p:empty ~ *';
 const AFTER_FALLBACK = ':scope > :is(p ~ :is(h1, h2, h3), script + p:has(> img, > a) ~ p)';
 
@@ -15,18 +17,24 @@ export function isUnclosed(element: Element): boolean {
 /** The line break and the spaces with which a text node ends. */
 const indentOf = (node: Node | null | undefined) => node?.nodeValue?.match(/\n[ \t]*$/)?.[0];
 
+/** Parts of a post that no poster has. */
+const OF_POST = 'h1, h2, h3, h4, h5, h6, hr, section, nav, footer, raft-playground, p ~ p ~ p, :scope > figcaption';
+const BLOCK = ':scope > :is(p, div, ul, ol, table, blockquote, figure)';
+
 /**
  * HTML ignores the slash of `<raft-playground />`, and leaves no trace of it. Such an element is the last node of its parent,
- * and has children that no poster has, or a paragraph that is indented like the element itself. Inside a wrapper, that
- * paragraph is more likely a fallback.
+ * and has children that no poster has, or a block that is indented like the element itself. Inside a wrapper, that
+ * block is more likely a fallback.
  */
-export function warnOfMissingEndTag(element: Element): void {
-  if (element.nextSibling) return;
-  const indent = indentOf(element.querySelector(':scope > p')?.previousSibling);
+function isSelfClosed(element: Element): boolean {
+  if (element.nextSibling || element.querySelector(`:scope > :is(${CHILD_SCRIPT}, [slot])`)) return false;
+  const indent = indentOf(element.querySelector(BLOCK)?.previousSibling);
   const isWrapped = element.matches('figure > *, :not(body, main, article) > :first-child');
-  if (
-    (!isWrapped && indent === (indentOf(element.previousSibling) ?? '\n')) ||
-    element.querySelector('h1, h2, p ~ p ~ p, raft-playground')
-  )
-    console.warn('The end tag </raft-playground> seems to be missing. "/>" does not close an element.', element);
+  const isIndentedAlike = !isWrapped && indent === (indentOf(element.previousSibling) ?? '\n');
+  return isIndentedAlike || element.querySelector(OF_POST) !== null;
+}
+
+/** Moves the rest of the post out of an element that was written as `<raft-playground />`. */
+export function closeSelfClosed(element: Element): void {
+  if (isSelfClosed(element)) element.after(...element.childNodes);
 }

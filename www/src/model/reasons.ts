@@ -15,6 +15,8 @@ export const PAGE = {
   textNotJson: ['invalidScenario', 'this is not JSON: {cause}'],
   jsonTooLarge: ['tooLarge', 'this JSON has more than {max} MiB, the size limit'],
   jsonTooDeep: ['invalidScenario', 'this JSON nests more than {max} levels, the nesting limit'],
+  noSuchKeyword: ['invalidArgument', '{option} cannot be "{got}" (it takes {known})'],
+  namesNoRun: ['invalidScenario', 'this figure names no run; give it the attribute source, scenario, src or servers'],
   nothingToCompare: ['invalidScenario', 'compare needs a scenario that names a rule'],
   stepNeverReached: ['invalidScenario', 'step {step} of the lesson is never reached'],
   noSuchChallenge: ['unknownChallenge', 'there is no challenge "{name}"'],

@@ -182,12 +182,9 @@ test('the legend has room for both signs on a phone', async () => {
   );
 });
 
-test('a hide line in a file gets a warning, unless the element has the attribute', async () => {
+test('a hide line in a file gets no warning', async () => {
   const options = { srcText: 'elect S1\nhide timers\n> One.', runs: false };
-  await expect(figureWarnings({ src: 'a.raft' }, options)).resolves.toEqual([
-    expect.stringMatching(/^line 2: "hide" is ignored in a file.*hide="timers"$/),
-  ]);
-  await expect(figureWarnings({ src: 'a.raft', hide: 'timers' }, options)).resolves.toEqual([]);
+  await expect(figureWarnings({ src: 'a.raft' }, options)).resolves.toEqual([]);
 });
 
 test('a note on a message to a crashed server is drawn', async () => {

@@ -3,14 +3,16 @@
 import { type Attributes, figureOf, sourceOf } from '../element/attributes.js';
 import { can } from '../engine/run.js';
 import { checkAllow } from '../model/figure/allow.js';
+import { normalValue } from '../model/figure/attribute-values.js';
 import { displayOf } from '../model/figure/display.js';
 import type { FigureOptions } from '../model/figure/figure.js';
 import { type FigureData, sourceKey } from '../model/recorded/figure-file.js';
 import { MAX_LENGTH, MAX_STEPS } from '../model/recorded/format.js';
 import { recordedError } from '../model/recorded/reasons.js';
 import { type RecordOptions, record } from '../model/recorded/record.js';
-import { optionsIn } from '../model/text-form/options.js';
+import { optionsIn, optionsInFile } from '../model/text-form/options.js';
 import { checkPlayable } from '../moves/check.js';
+import { onlyTextForm } from '../state/sources/file-text.js';
 import { openSource, type Source } from '../state/sources/source.js';
 import { runAhead } from '../state/story/story.js';
 
@@ -53,8 +55,8 @@ export function readFigure(
   attributes: FigureAttributes,
   srcText?: string,
 ): { source: Source; figure: FigureOptions; read: (name: string) => string | null } {
-  const options = optionsIn(attributes.source ?? '');
-  const read = (name: string) => attributes[name] ?? options[name] ?? null;
+  const options = { ...optionsInFile(onlyTextForm(srcText ?? '')), ...optionsIn(attributes.source ?? '') };
+  const read = (name: string) => normalValue(name, attributes[name] ?? options[name] ?? null);
   checkAllow(read);
   const element: Attributes = {
     getAttribute: (name) => (name === 'controls' && read(name) !== 'mini' ? null : read(name)),

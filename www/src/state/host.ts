@@ -9,6 +9,8 @@ import { SURFACES, type Surface } from './surface.js';
 export interface Markup {
   /** The element's options, if it is a figure. */
   figure(): FigureOptions | null;
+  /** Throws if the markup has a mistake, so that this source is not opened. */
+  check?(source: Source): void;
   /** What the mounted views may offer. Read it as `store.surface`. */
   surface(): Surface;
 }

@@ -12,7 +12,9 @@ export function showFailure(store: Store, error: unknown, keepsRun: boolean): vo
   const failure = failureOf(error);
   const detail = { code: failure.code || 'internal', message: failure.message };
   // The documented detail has only two fields. The lesson page also needs the failure, so that is a non-enumerable one.
-  store.host.notify('error', Object.defineProperty(detail, 'failure', { value: failure }));
+  // A figure without a run is no error for the page, which may still be about to give it one.
+  if (failure.reason !== 'namesNoRun')
+    store.host.notify('error', Object.defineProperty(detail, 'failure', { value: failure }));
   if (keepsRun) store.say(errorText(error, store.t), true);
   else {
     store.close();

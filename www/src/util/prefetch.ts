@@ -20,3 +20,9 @@ export function takeOrFetch(url: URL, init?: RequestInit): Promise<Response> {
   started.delete(url.href);
   return response ?? fetch(url, init);
 }
+
+/** A copy of the response that the next `takeOrFetch` for this file will get. */
+export async function peekResponse(url: URL): Promise<Response> {
+  prefetch(url);
+  return ((await started.get(url.href)) as Response).clone();
+}

@@ -3,12 +3,12 @@
 // A poster remembers a tap without JavaScript: each server has a circle with `tabindex="-1"`, and a style shows its `:focus`.
 // The element reads the tap from there, and carries it out when the run is shown.
 
-import { scriptIn } from '../../model/figure/script-in-place.js';
 import { mountMoveCaption } from '../../panels/figure/move-caption.js';
 import { mountMoves } from '../../panels/figure/moves.js';
 import { mountPlayableRing } from '../../panels/stage/playable-ring.js';
 import { ReaderMoves } from '../../state/moves/reader-moves.js';
 import type { Store } from '../../state/store.js';
+import { textOf } from '../attributes.js';
 import type { Kit, Look } from '../shell/look.js';
 
 /** Extends a kit, so that its figures offer the moves that the attribute `allow` names. */
@@ -19,7 +19,7 @@ export const withMoves = (kit: Kit): Kit => ({
 
 function playableLook(look: Look, store: Store, element: Element): Look {
   const attribute = (name: string) => element.getAttribute(name);
-  store.moves ??= new ReaderMoves(store, attribute, () => scriptIn(element) ?? '');
+  store.moves ??= new ReaderMoves(store, attribute, () => textOf(element));
   const { moves, t } = store;
   const { allowed } = moves;
   if (allowed.length === 0) return look;

@@ -2,6 +2,7 @@
 
 import { errorsOf } from '../../engine/error.js';
 import { closestName } from '../../engine/spelling.js';
+import { isFullControls } from './attribute-values.js';
 
 export const ALLOW_WORDS = ['crash', 'write', 'read', 'partition', 'snapshot', 'buttons'] as const;
 export type AllowWord = (typeof ALLOW_WORDS)[number];
@@ -75,7 +76,7 @@ export function checkAllow(attribute: (name: string) => string | null | undefine
   const option =
     (read('challenge') !== undefined && 'challenge') ||
     (read('layout') === 'lesson' && 'layout="lesson"') ||
-    (!['none', 'mini', undefined].includes(read('controls')) && 'controls="full"');
+    (isFullControls(read('controls')) && 'controls="full"');
   if (option) throw refusal('WithControls', { option });
   const shown = read('show')?.split(/\s+/);
   const needed = shown?.includes('rows') ? ['caption'] : ['ring', 'caption'];

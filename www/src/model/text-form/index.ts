@@ -8,8 +8,6 @@ import { FIRST_VERSION } from './compiler/versions.js';
 import type { Script } from './script.js';
 
 export { refuseJoinedComment } from './advice/line-ends.js';
-export { withoutButtons } from './parser/buttons.js';
-export { ignoredOptions } from './parser/option-lines.js';
 export { parse, refuseAdditions } from './parser/parse.js';
 
 /** The scenario that a parsed text describes, and how to display it. */

@@ -43,6 +43,39 @@ async function bake(
 
 const texts = (root: Parameters<typeof all>[0], selector: string) => all(root, selector).map(textContent);
 
+describe('attributes and files are read as the element reads them', () => {
+  test('"false" is no attribute, "true" is a flag, and letter case is ignored', async () => {
+    const attributes = 'scenario="split-brain" show="ring" controls="None" allow="false" compare="false" rest="true"';
+    const { figures, notes } = await bake(HEAD + element(attributes));
+    expect(notes).toEqual([]);
+    expect(figures[0]?.attribs).toMatchObject({ controls: 'none', rest: '' });
+    expect(figures[0]?.attribs).not.toHaveProperty('allow');
+  });
+
+  test('an unknown keyword is an error', async () => {
+    const { notes } = await bake(HEAD + element('scenario="split-brain" show="ring" controls="non"'));
+    expect(notes).toEqual([expect.stringMatching(/^error 1: controls cannot be "non".*did you mean "none"/)]);
+  });
+
+  test('the option lines and buttons of a file apply, unless an attribute overrides them', async () => {
+    const files = { 'a.raft': `show rows caption\nstart 1\nheight 500\nbutton "Stop": crash S1\n${TEXT}` };
+    const { figures, notes, plan } = await bake(HEAD + element('src="a.raft" height="400"'), { files });
+    expect(notes).toEqual([]);
+    expect(figures[0]?.attribs).toMatchObject({ show: 'rows caption', start: '1', allow: 'buttons', height: '400' });
+    expect(plan.parts).toContain('buttons');
+  });
+
+  test.for([
+    [{ do: { type: 'restart', server: 2 } }, 'S2 is not crashed'],
+    [{ do: { type: 'clientWrite', client: 'a', key: 'a=b', value: '1' } }, '='],
+    [{ when: { type: 'role', server: 2, role: 'leader' } }, 'did not become true'],
+  ])('a JSON script that stops at %j is an error that names the step', async ([step, problem]) => {
+    const script = [{ do: { type: 'pause', server: 2 }, caption: 'Before' }, step, { caption: 'After' }];
+    const { notes } = await bake(HEAD + fence(JSON.stringify({ cluster: { servers: 3 }, script })));
+    expect(notes).toEqual([expect.stringMatching(new RegExp(`^error 1: script\\[1\\].*${problem}`))]);
+  });
+});
+
 describe('the saved output of site generators', () => {
   const POST = readFileSync(new URL('../../../consumers/apps/baked/post.md', import.meta.url), 'utf8');
   const [, source] = /```raft\n(.*?)\n```/s.exec(POST) ?? [];

@@ -1,9 +1,12 @@
 // Decides what becomes of one block or element, and which files it needs.
 
 import { figureOf } from '../../element/attributes.js';
+import { decodeText } from '../../engine/formats/decode.js';
 import { checkAllow } from '../../model/figure/allow.js';
+import { checkKeywords } from '../../model/figure/keywords.js';
 import { withLineEndAdvice } from '../../model/text-form/advice/line-ends.js';
-import { optionsIn } from '../../model/text-form/options.js';
+import { optionsIn, optionsInFile } from '../../model/text-form/options.js';
+import { onlyTextForm } from '../../state/sources/file-text.js';
 import { type Language, languageIn } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
 import { firstViewOf } from './first-view.js';
@@ -25,19 +28,22 @@ export interface Outcome extends Needs {
 export async function bakeFigure(found: Found, prose: string[], addresses: Addresses): Promise<Outcome> {
   const { node, script } = found;
   const isBlock = found.block !== undefined;
-  const { recorded, baked, [SIZE]: _earlierSize, ...given } = found.attributes;
+  const { recorded, baked, [SIZE]: _earlierSize, ...own } = found.attributes;
+  const fileText = script ? '' : fileTextOf(own, addresses);
+  const given = { ...own, ...optionsInFile(fileText), ...own };
   const language = languageIn(given.lang ?? closest(node.parent, '[lang]')?.attribs.lang ?? '');
   const withSource = (attributes: Attributes) => ({ ...attributes, ...(script && { source: script.text }) });
   // What an earlier run has baked is baked again, so that the pages always fit the files.
   const hasOwnRecording = isBlock ? Boolean(recorded) : recorded !== undefined && baked === undefined;
   try {
     // The text of a block is checked when it is run, which gives the line.
+    if (!isBlock) checkKeywords((name) => given[name]);
     if (!isBlock) checkAllow((name) => given[name]);
     if ('challenge' in given) throw new NeedsEngine('it is a challenge');
     if (isBlock && (isOptedOut(node) || hasOwnRecording)) throw new NeedsEngine('it stays a block');
     if (hasOwnRecording) return await leaveRecorded(withSource(found.attributes), prose, language, addresses);
     if (isOptedOut(node)) throw new NeedsEngine(`it has ${OPT_OUT}`);
-    if (!isBlock && !('show' in node.attribs || 'allow' in given)) throw new NeedsEngine('it has no attribute "show"');
+    if (!isBlock && !('show' in given || 'allow' in given)) throw new NeedsEngine('it has no attribute "show"');
     // A block is run in any case, since it may have a mistake.
     if (!isBlock && !figureOf(asElement(given))) throw new NeedsEngine('it is the whole Sandbox');
 
@@ -47,17 +53,27 @@ export async function bakeFigure(found: Found, prose: string[], addresses: Addre
     const recording = await record({ ...withSource(attributes), ...quorums }, addresses);
     const runs = runsIn(recording);
     const figure = optionsOf(attributes);
-    const needs = needsOf(runs, withSource(attributes), prose, language);
+    // The buttons and their room come from the text, wherever it is written.
+    const withText = { ...attributes, source: script?.text ?? fileText };
+    const needs = needsOf(runs, withText, prose, language);
     const hasDefaultViews = isBlock && figure.allow === null && !('show' in optionsIn(script?.text ?? ''));
     // A drawing is shown in the room of the logs.
     if (hasDefaultViews && figure.show !== WITHOUT_LOGS && !hasDrawing(needs.parts) && !hasEntries(runs))
       return await bakeFigure({ ...found, attributes: { ...found.attributes, show: WITHOUT_LOGS } }, prose, addresses);
-    const { size, poster } = firstViewOf(recording, withSource(attributes), needs.parts, language);
+    const { size, poster } = firstViewOf(recording, withText, needs.parts, language);
     return { ...needs, baked: { attributes: { ...attributes, ...size }, recording, poster } };
   } catch (error) {
     if (error instanceof NeedsEngine) return { parts: [], engine: error.message };
     throw withLineEndAdvice(error, script?.text ?? '');
   }
+}
+
+/** The text form in the file that a figure's `src` names, or else the empty string. */
+function fileTextOf(attributes: Attributes, addresses: Addresses): string {
+  const { src } = attributes;
+  const isFigure = figureOf(asElement(attributes))?.isLesson === false;
+  const file = isFigure && src !== undefined && !src.startsWith('#') && addresses.read(src);
+  return file ? onlyTextForm(decodeText(file)) : '';
 }
 
 async function leaveRecorded(

@@ -2,12 +2,12 @@
 
 import { failureOf } from '../../engine/error.js';
 import { nearestName } from '../../engine/spelling.js';
+import { KEYWORDS } from '../../model/figure/keywords.js';
 import { optionsIn } from '../../model/text-form/options.js';
 import { inLine } from '../../model/text-form/parser/line.js';
 import { textError } from '../../model/text-form/reasons.js';
 import type { Attributes } from './markup.js';
 
-const CHOICES = { controls: ['none', 'mini', 'full'], theme: ['dark', 'light', 'auto'], loading: ['eager', 'lazy'] };
 const NUMBERS = { height: '300', speed: '0.1' };
 
 /** The options that can cause an error, by its reason. */
@@ -25,13 +25,13 @@ const CAUSES: Record<string, string[]> = {
 
 /** Throws for a value that the element would silently take for another. */
 export function checkOptions(options: Attributes): void {
-  const refuse = (option: string, word: string, valid: string[]) =>
+  const refuse = (option: string, word: string, valid: readonly string[]) =>
     textError(
       'unexpectedWord',
       { word, example: `${option} ${valid[0]}`, suggestion: nearestName(word, valid) },
       { option },
     );
-  for (const [option, choices] of Object.entries(CHOICES)) {
+  for (const [option, choices] of Object.entries(KEYWORDS)) {
     const word = options[option];
     if (word !== undefined && !choices.includes(word)) throw refuse(option, word, choices);
   }

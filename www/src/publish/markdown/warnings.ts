@@ -3,7 +3,6 @@
 import { ignoredByViews } from '../../model/text-form/advice/views.js';
 import { optionsIn } from '../../model/text-form/options.js';
 import { withoutButtons } from '../../model/text-form/parser/buttons.js';
-import { ignoredOptions } from '../../model/text-form/parser/option-lines.js';
 import { parse } from '../../model/text-form/parser/parse.js';
 import type { Script } from '../../model/text-form/script.js';
 import type { FigureAttributes } from '../record-figure.js';
@@ -24,18 +23,17 @@ export interface WarningOptions {
 /** Each begins with its line, as an error does, unless it is about an attribute. It never rejects. */
 export async function figureWarnings(
   attributes: FigureAttributes,
-  { srcText, hasButtons = srcText === undefined, runs = true, defaultViews = 'ring caption' }: WarningOptions = {},
+  { srcText, hasButtons = true, runs = true, defaultViews = 'ring caption' }: WarningOptions = {},
 ): Promise<string[]> {
   const written = srcText ?? attributes.source ?? '';
   const { text, warnings } = hasButtons ? { text: written, warnings: [] } : withoutButtons(written);
   const script = scriptOf(text);
-  const unread = srcText !== undefined ? ignoredOptions(text, attributes) : [];
   const given = text === written || srcText !== undefined ? attributes : { ...attributes, source: text };
   // Whoever runs the figure reports its error.
   const found = runs ? await runWarnings(given, srcText, script).catch(() => []) : [];
-  const ofText = script ? [...(script.warnings ?? []), ...warnings, ...unread] : [];
+  const ofText = script ? [...(script.warnings ?? []), ...warnings] : [];
   // The parser knows only the views that the text names.
-  const own = optionsIn(attributes.source ?? '');
+  const own = optionsIn(written);
   const options = { show: attributes.show ?? own.show ?? defaultViews, hide: attributes.hide ?? own.hide };
   const ofViews = ignoredByViews(text, script?.statements ?? [], script?.settings.names ?? [], options);
   return [...ofText, ...ofViews.filter((one) => !ofText.includes(one)), ...found];

@@ -16,7 +16,7 @@ import taps from './taps.css?raw';
  */
 export function styleSheet(figures: { attributes: Attributes; html: string }[]): string {
   const [hostRules = ''] = size.split('\n.poster');
-  const sizes = hostRules.replace(/:host\((.*)\)/g, 'raft-playground:where([baked]:not(:defined))$1');
+  const sizes = hostRules.replace(/:host\(\s*([^{]*)\)/g, 'raft-playground:where([baked]:not(:defined))$1');
   const heightRules = [...new Set(figures.map(({ attributes }) => attributes.height ?? ''))]
     .filter((height) => /^[\w.]+$/.test(height) && Number.parseFloat(height) > 0)
     .map((height) => `raft-playground[baked][height="${height}"] { --raft-height: ${Number.parseFloat(height)}px }`);

@@ -48,7 +48,7 @@ export class ReaderMoves {
   /** Incremented when the moves are discarded, so that a download that finishes later has no effect. */
   #generation = 0;
 
-  /** `script` returns the figure's text, from the attribute `source` or a child script. The author's buttons are in it. */
+  /** `script` returns the figure's text, which has the author's buttons. */
   constructor(store: Store, attribute: (name: string) => string | null, script: () => string) {
     this.#script = script;
     this.#store = store;
@@ -67,9 +67,9 @@ export class ReaderMoves {
     }
   }
 
-  /** The author's buttons. A run from `load()` has none. */
+  /** The author's buttons. */
   get buttons(): readonly ButtonLine[] {
-    const script = this.#store.loader.source.text === undefined ? this.#script() : '';
+    const script = this.#script();
     if (script !== this.#buttons.script) this.#buttons = { script, list: buttonsIn(script) };
     return this.#buttons.list;
   }

@@ -195,6 +195,7 @@ export class RunLoader {
     store.say(store.t.loading);
     let run: Run | null = null;
     try {
+      store.host.markup.check?.(source);
       run = await this.#openSource(source);
       const link = source.text ?? source.src ?? '';
       const selection = selectionIn(link, run.frame().header.servers);

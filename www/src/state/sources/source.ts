@@ -6,6 +6,7 @@ import { isPreset, PRESETS, SPARES } from '../../model/cluster/presets.js';
 import { displayIn, withDisplay } from '../../model/figure/display.js';
 import { pageError } from '../../model/reasons.js';
 import { DEFAULT_JSON_VERSION } from '../../model/text-form/compiler/versions.js';
+import { isTextForm } from '../../model/text-form/detect.js';
 import type { CompiledLine } from '../../model/text-form/script.js';
 import { nestsDeeperThan, parseJsonc } from '../../util/json.js';
 import { loadModule } from '../failure.js';
@@ -66,8 +67,6 @@ const RECORDING_START = /^\s*\{\s*"version":\s*1,\s*"scenario":/;
 /** Matches a link. A text-form comment also starts with `#`, but has more lines after it. */
 const LINK = /^#(?:v\d+:|.*$)/;
 const ONE_COMMENT = /^(?:#(?!v\d+:)|\/\/).*$/;
-/** How much of a text is read to tell the text form from JSON. */
-const SNIFF_LENGTH = 20_000;
 const SCENARIO_DEFAULTS = { version: DEFAULT_JSON_VERSION, id: 'inline', title: 'Raft' };
 
 const compiledLines = new WeakMap<Run, CompiledLine[]>();
@@ -147,7 +146,7 @@ async function openText(text: string, source: Source): Promise<Run> {
     if (!isScenario(parsed)) return openRecording(text, source);
     return openScenario(missingDefaults(parsed).length === 0 ? text : withDefaults(parsed), source);
   }
-  return openTextForm(text, { seed: source.seed, rule: source.rule, variant: source.variant }, false);
+  return openTextForm(text, { seed: source.seed, rule: source.rule, variant: source.variant });
 }
 
 async function openRecorded(text: string, { rule }: Source): Promise<Run> {
@@ -166,14 +165,6 @@ const missingDefaults = (scenario: object): [string, unknown][] =>
 const withDefaults = (scenario: object): string =>
   JSON.stringify({ ...scenario, ...Object.fromEntries(missingDefaults(scenario)) });
 
-/**
- * Whether a text is in the text form. JSON starts with a bracket or a quote, after any comments. An HTML page or an
- * empty text, which a web server may return, is not the text form either.
- */
-export function isTextForm(text: string): boolean {
-  return /^[^{["<]/.test(stripJsonComments(text.slice(0, SNIFF_LENGTH)).trim());
-}
-
 /** Whether a text that is written inside the element goes to the parser of the text form. */
 export function isTextFormInPlace(script: string): boolean {
   const text = script.trim();
@@ -190,22 +181,11 @@ async function openInPlace(script: string, source: Source): Promise<Run> {
   return openScenario(withDefaults(parsed), source);
 }
 
-/**
- * Compiles and opens the text form. The seed, rule and variant of `source` override those in the text. Only a text
- * written inside the element can have buttons.
- */
-async function openTextForm(text: string, source: Source, isInPlace = true): Promise<Run> {
-  const {
-    parse: parseText,
-    compileText,
-    withoutButtons,
-    refuseAdditions,
-    ignoredOptions,
-  } = await loadModule(import('../../model/text-form/index.js'));
-  const read = isInPlace ? { text, warnings: [] } : withoutButtons(text);
-  const parsed = parseText(read.text);
-  const { settings, statements } = parsed;
-  const warnings = [...(parsed.warnings ?? []), ...read.warnings, ...(isInPlace ? [] : ignoredOptions(text))];
+/** Compiles and opens the text form. The seed, rule and variant of `source` override those in the text. */
+async function openTextForm(text: string, source: Source): Promise<Run> {
+  const { parse, compileText, refuseAdditions } = await loadModule(import('../../model/text-form/index.js'));
+  const parsed = parse(text);
+  const { settings, statements, warnings = [] } = parsed;
   // Warn only in a browser. The CLI and the Markdown plugins print these warnings themselves, with the file name.
   if (globalThis.document) for (const warning of warnings) console.warn(`<raft-playground>: ${warning}`);
   const { scenario = source.scenario, servers = source.servers } = settings;

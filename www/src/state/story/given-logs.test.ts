@@ -25,10 +25,7 @@ test("an author's own start keeps its meaning", async () => {
   expect(startOf(story).step).toBe(story.moments[0]?.step);
 });
 
-test.for([{ start: '0ms' }, { end: '50ms' }, { rest: '50ms' }, { isLoaded: true }])(
-  '%o shows the history',
-  async (options) => {
-    const { story } = await open(options);
-    expect([startOf(story).timeMs, story.given]).toEqual([0, undefined]);
-  },
-);
+test.for([{ start: '0ms' }, { end: '50ms' }, { rest: '50ms' }])('%o shows the history', async (options) => {
+  const { story } = await open(options);
+  expect([startOf(story).timeMs, story.given]).toEqual([0, undefined]);
+});

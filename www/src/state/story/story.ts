@@ -1,3 +1,5 @@
+import { RaftError } from '../../engine/error.js';
+import { withoutPlace } from '../../engine/failure.js';
 import { type FrameMessage, MESSAGE_KIND } from '../../engine/frame.js';
 import { can, type Run } from '../../engine/run.js';
 import { displayOf } from '../../model/figure/display.js';
@@ -17,6 +19,7 @@ import {
 } from '../../model/figure/story.js';
 import { findGivenLogs } from '../../model/logs/given-logs.js';
 import { pageError } from '../../model/reasons.js';
+import { END_MS } from '../../model/text-form/timing.js';
 import { lessonFor } from '../sources/lessons.js';
 import { moveTo, type PacedRun, planPace, positionOf } from './pacing.js';
 import { markOutdatedSteps, pickPreviewMoment } from './story-pictures.js';
@@ -31,24 +34,28 @@ const TAIL_MS = 200;
  * Throws if the options do not fit the run.
  */
 export function runAhead(run: Run, figure: FigureOptions): Story | null {
-  const { show, compare, loop, start, end, rest = null, isLoaded } = figure;
+  const { show, compare, loop, start, end, rest = null } = figure;
   checkViews(show);
   if (compare && !run.experiment.rule) throw pageError('nothingToCompare', {});
   const paced = pacedRun(run);
   const shown = positionOf(paced);
   const isUntouched = run.frame().header.branch === 0 && !(can(run, 'cluster') && run.actions(0, 0, 1).length > 0);
   const known = isUntouched ? lessonFor(run)?.story : null;
-  const moments = markOutdatedSteps(run, known ? playThrough(paced, known) : captionMoments(run));
+  const isFresh = isUntouched && paced.headStep === 0;
+  const reached = known ? playThrough(paced, known) : captionMoments(run);
+  if (isFresh && !known) refuseStoppedScript(run);
+  const moments = markOutdatedSteps(run, reached);
   const isOpenEnded = end === null && moments.length === 0 && !run.experiment.script?.length;
   // A run without a script or an end is played up to `rest`, which then becomes its end.
   if (isOpenEnded && rest) resolveMoment(run, rest, moments);
   const recorded = recordedEnd(run);
-  const last = end === null ? recorded : resolveMoment(run, end, moments);
+  const last =
+    end === null ? (isUntouched && closingCaption(run, moments)) || recorded : resolveMoment(run, end, moments);
   const opening = start === null ? { step: 0, timeMs: 0 } : resolveMoment(run, start, moments);
   const given = findGivenLogs(run);
   const startsAtLogs =
     given &&
-    (start === null ? !isLoaded : start === FROM_LOGS) &&
+    (start === null || start === FROM_LOGS) &&
     [end, rest].every((moment) => (timeIn(moment ?? '') ?? given.timeMs) >= given.timeMs);
   const first = startsAtLogs ? (moments.find(({ timeMs }) => timeMs === given.timeMs) ?? given) : opening;
   if (isOpenEnded && !((loop || rest !== null) && recorded.step > 0)) {
@@ -69,6 +76,25 @@ export function runAhead(run: Run, figure: FigureOptions): Story | null {
   // Without `rest` or `start`, stay where the run was opened, because a link names its own moment.
   moveTo(paced, story.rest ?? (start === null && hasReached(shown, first) && hasReached(last, shown) ? shown : first));
   return story;
+}
+
+/** Throws the failure of the step at which the script has stopped, if it has. The run is at its end. */
+function refuseStoppedScript(run: Run): void {
+  if (!can(run, 'cluster')) return;
+  const stoppedAt = run.linesCarriedOut();
+  const failure = run.failures().find(({ details }) => details.line === stoppedAt + 1);
+  if (!failure) return;
+  const problem = withoutPlace(failure);
+  const path = `script[${stoppedAt}]`;
+  throw new RaftError('invalidScenario', `${path}: ${problem.message}`, { path }, problem);
+}
+
+/** The caption that ends a text, if the short wait that the compiler adds after it would make it untrue. */
+function closingCaption(run: Run, moments: readonly Moment[]): Moment | undefined {
+  const [caption, wait] = run.experiment.script?.slice(-2) ?? [];
+  const isClosing = caption?.caption && wait?.afterMs === END_MS && !wait.do && !wait.when && !wait.caption;
+  const last = moments.at(-1);
+  return isClosing && last?.outdatedAt !== undefined ? last : undefined;
 }
 
 /** The position that the option `rest` names. `shown` is where the run was opened. Moves the run. */

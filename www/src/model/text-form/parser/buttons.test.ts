@@ -1,6 +1,6 @@
 // The line `button`. ` / ` separates the lines of a text.
 
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { openCluster } from '../../../../testing/open-cluster.js';
 import { compile, record, warningsIn } from '../../../publish/markdown/recorder.js';
 import { optionsIn } from '../options.js';
@@ -95,17 +95,13 @@ test('a button beside the attribute `scenario` is an error', async () => {
   await expect(opened).rejects.toMatchObject({ reason: 'buttonWithScenario' });
 });
 
-test('a text that is not in place ignores its buttons, with a warning', async () => {
+test('`compile` ignores buttons with a warning, and a loaded text keeps them', async () => {
   const text = lines('servers 3 / button "A": add S4 / elect S1');
   await expect(compile(text)).resolves.toEqual(await compile('servers 3\nelect S1'));
   expect(await warningsIn(text, 'a.raft', false)).toEqual([
     expect.stringMatching(/^a\.raft:2: warning: buttons are ignored/),
   ]);
   expect(await warningsIn(text, 'a.raft')).toEqual([]);
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
-  vi.stubGlobal('document', { currentScript: null });
-  using loaded = await openCluster({ text }).finally(() => vi.unstubAllGlobals());
-  expect(loaded.experiment.cluster.spares ?? 0).toBe(0);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('line 2: buttons are ignored')]]);
-  warn.mockRestore();
+  using loaded = await openCluster({ text });
+  expect(loaded.experiment.cluster.spares).toBe(1);
 });

@@ -14,13 +14,14 @@ import {
   type Tree,
   textOf,
 } from '../../../element/fence-markup.js';
+import { normalAttributes } from '../../../model/figure/attribute-values.js';
+import { CHILD_SCRIPT } from '../../../model/figure/script-in-place.js';
 import { optionsIn } from '../../../model/text-form/options.js';
 import type { Attributes } from '../../markdown/markup.js';
 import { all, closest, first, lineage, locationOf, matches } from './html.js';
 
 export const TAG = 'raft-playground';
 export const OPT_OUT = 'data-no-bake';
-const CHILD_SCRIPT = 'script[type="application/json"],script[type="text/raft"],template[data-raft]';
 
 const TREE: Tree<AnyNode> = {
   matches,
@@ -115,7 +116,8 @@ function elementOf(node: Element): Found {
       ? child && located(textIn(child), locationOf(textNodesIn(child).at(-1)))
       : located(source, locationOf(node)?.attrs?.source);
   // The element's own attributes come first, and win.
-  const attributes = { ...node.attribs, ...optionsIn(script?.text ?? ''), ...node.attribs };
+  const own = normalAttributes(node.attribs);
+  const attributes = { ...own, ...normalAttributes(optionsIn(script?.text ?? '')), ...own };
   return { node, attributes, script };
 }
 

@@ -1,0 +1,27 @@
+// The one spelling of each attribute value, which the element, its style sheets and `bake` then read. This file is in the first load.
+
+/** The attributes that mean something without a value. */
+export const FLAGS = 'recorded controls allow rest loop compare keep page-keys page-nav autoplay tour'.split(' ');
+/** The attributes whose value is one of a few keywords. */
+export const KEYWORD_ATTRIBUTES = ['controls', 'layout', 'tab', 'theme', 'loading'] as const;
+
+export const takesKeyword = (name: string): boolean => KEYWORD_ATTRIBUTES.some((one) => one === name);
+
+/** Frameworks and templates write a flag as `"true"` or `"false"`. `null` stands for no attribute. */
+export function normalValue(name: string, value: string | null): string | null {
+  if (value === null) return null;
+  const word = value.trim().toLowerCase();
+  if (FLAGS.includes(name) && word === 'false') return null;
+  if (FLAGS.includes(name) && word === 'true') return '';
+  // XHTML has no attributes without a value.
+  if (name === 'controls' && word === name) return '';
+  return takesKeyword(name) ? word : value;
+}
+
+export function normalAttributes(attributes: Readonly<Record<string, string>>): Record<string, string> {
+  const entries = Object.entries(attributes).map(([name, value]) => [name, normalValue(name, value)]);
+  return Object.fromEntries(entries.filter(([, value]) => value !== null));
+}
+
+/** Whether this value of `controls` asks for the Sandbox and the Lab. With any other, the element is a figure. */
+export const isFullControls = (controls: string | null | undefined): boolean => controls === '' || controls === 'full';
