@@ -127,6 +127,14 @@ test('a mistake is shown at its line, the last figure stays, and there is no cod
   await expect.poll(() => code(page)).toContain('timeout S1');
 });
 
+test('a stored text that now has an error opens whole, with the error at its line', async () => {
+  const text = 'servers 3\nelect S1\nappend order #12\n> Appended.';
+  const { page } = await open(text);
+  await page.locator('.cm-problem', { hasText: 'append "order #12"' }).waitFor();
+  await expect(page.locator('.cm-line.cm-error').allTextContents()).resolves.toEqual(['append order #12']);
+  await expect(textOf(page)).resolves.toBe(text);
+});
+
 test('the preview follows the cursor, and the code does not', async () => {
   const { page, problems } = await open('servers 3\nelect S1\n> S1 leads.\n');
   const first = () =>

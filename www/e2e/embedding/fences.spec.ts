@@ -221,14 +221,14 @@ test('a file in UTF-8 or UTF-16 keeps its caption, and a doubtful line is report
   page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()));
   const figure = page.locator('raft-playground');
   for (const [name, body, text] of [
-    ['a.raft', Buffer.from('elect S1\nread y.\n> 日志'), '日志'],
+    ['a.raft', Buffer.from('show caption\nelect S1\nnote S1 leads\n> 日志'), '日志'],
     ['b.raft', Buffer.from('\ufeffelect S1\n> 任期', 'utf16le'), '任期'],
   ] as const) {
     await page.route(`**/${name}`, (route) => route.fulfill({ body }));
     await figure.evaluate((node, src) => node.setAttribute('src', src), name);
     await expect.poll(() => caption(figure)).toContain(text);
   }
-  expect(warnings).toEqual([expect.stringContaining('line 2: the full stop is part of "y."')]);
+  expect(warnings).toEqual([expect.stringContaining('line 3: only the views "rows" and "ring" draw notes')]);
 });
 
 test('with the scan off, nothing changes until `renderFences`, which can be called again', async () => {

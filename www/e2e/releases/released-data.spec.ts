@@ -286,6 +286,45 @@ testReleases(
   },
 );
 
+describe.each(['groups', 'error'])('a baked text that is now read differently: %s', (name) => {
+  const visit = () => visitBaked(`091d067e/baked-misread/${name}.html`, dist, { reducedMotion: 'reduce' });
+  const commits = (page: Page) =>
+    page.evaluate(() =>
+      document
+        .querySelector('raft-playground')
+        ?.cluster?.view()
+        .servers.map(({ commitIndex }) => commitIndex),
+    );
+
+  test('goes live with its recorded run and its captions', async () => {
+    const { page, problems, moments, caption } = await visit();
+    await expect.poll(caption).toContain('A commits with B and C.');
+    const recorded = await moments();
+    await page.evaluate(() => document.querySelector('raft-playground')?.live());
+    await expect.poll(() => commits(page)).toEqual([2, 2, 2, 1, 1]);
+    await expect(moments()).resolves.toEqual(recorded);
+    await page.evaluate(() => document.querySelector('raft-playground')?.goTo(1));
+    await expect.poll(caption).toContain('A leads.');
+    expect(problems).toEqual([]);
+  });
+
+  test('still runs its button', async () => {
+    const { page, problems, caption } = await visit();
+    await page.getByRole('button', { name: 'Write', exact: true }).click();
+    await expect.poll(caption).toContain('y = 2');
+    await expect.poll(() => commits(page)).toEqual([3, 3, 3, 1, 1]);
+    expect(problems).toEqual([]);
+  });
+});
+
+test('a baked button that now has an error shows it, and the other buttons still work', async () => {
+  const { page, caption } = await visitBaked('091d067e/baked-misread/error.html', dist, { reducedMotion: 'reduce' });
+  await page.getByRole('button', { name: 'Add', exact: true }).click();
+  await page.getByText('there is no "+="').first().waitFor();
+  await page.getByRole('button', { name: 'Write', exact: true }).click();
+  await expect.poll(caption).toContain('y = 2');
+});
+
 test.for([
   ['53a2d8c0', 'made'],
   ['53a2d8c0', 'edited'],

@@ -5,7 +5,7 @@ import * as is from '../engine/arguments.js';
 import { failureOf } from '../engine/error.js';
 import { withoutPlace } from '../engine/failure.js';
 import { Cluster, RaftError } from '../engine.js';
-import { parse, scenarioOf } from '../model/text-form/index.js';
+import { compileText, parse } from '../model/text-form/index.js';
 import { scenarioJson } from '../state/sources/scenarios.js';
 import { Workshop } from '../workshop.js';
 import { chineseError } from './zh/errors.js';
@@ -38,7 +38,7 @@ test.each<[string, () => unknown]>([
   ['链接已损坏：复制时可能被截断', () => Cluster.fromLink('#v1:AAAA')],
   ['场景 "figure8" 不存在；是否想写 "figure-8"？', () => scenarioJson('figure8')],
   ['第 1 行：没有 "crsh" 这条命令；是否想写 "crash"？', () => parse('crsh S1')],
-  ['第 2 行：S1 已宕机，请先重启', () => scenarioOf(parse('crash S1\ntimeout S1'))],
+  ['第 2 行：S1 已宕机，请先重启', () => compileText(parse('crash S1\ntimeout S1'))],
   [
     '第 1 行：:process：进程 0 完成了一个它没有发起的操作',
     () => Workshop.shared().check('{:process 0, :type :ok, :f :read, :value 1}'),

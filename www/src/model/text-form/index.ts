@@ -2,7 +2,6 @@
 
 import { RaftError } from '../../engine/error.js';
 import { withServerNames } from '../../engine/failure.js';
-import type { Scenario } from '../../engine.js';
 import { type Compiled, Compiler } from './compiler/compile.js';
 import { FIRST_VERSION } from './compiler/versions.js';
 import type { Script } from './script.js';
@@ -31,5 +30,3 @@ function withVersionHint(error: RaftError, { settings }: Script): RaftError {
   const args = { ...error.args, version: String(FIRST_VERSION) };
   return new RaftError(error.code, message, error.details, { reason: error.reason, args });
 }
-
-export const scenarioOf = async (script: Script): Promise<Scenario> => (await compileText(script)).scenario;
