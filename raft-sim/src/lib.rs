@@ -20,8 +20,6 @@
 //!
 //! The source has one-way layers, and each imports only those before it: `base`, `model`, `parts`, `check`, `scenario`, `world`,
 //! `timeline`, `tools`, `cli`. Code in the crate imports by layer path; the re-exports here are the public API.
-//!
-//! Some items have a second name, under which they were first released. The re-exports of each module list them.
 #![forbid(unsafe_code)]
 
 mod base;
@@ -78,14 +76,6 @@ pub use world::raft::{FoundViolation, World};
 pub use world::script_runner::{Cursor, Expected};
 pub use world::simulation::{Marker, Simulation};
 
-// The names under which these items were first released. They keep working.
-#[doc(no_inline)]
-pub use self::{
-    AppliedAction as Deed, BaselineWorld as ContrastWorld, ExpectedViolation as Breaks, IncrementalParser as Reading,
-    Marker as Landmark, ScenarioRunner as Lab, SetupStep as Opening, Simulation as Course, baseline as contrast,
-    consistency as judge, health as conduct, values as told,
-};
-
 /// The health monitor: checks behaviour that users expect but safety does not guarantee.
 ///
 /// Some rules of Raft protect no data but keep the cluster available or efficient. The monitor watches the events of a
@@ -94,8 +84,4 @@ pub use self::{
 pub mod health {
     pub use crate::check::health::HealthProperty;
     pub use crate::world::raft::health_monitor::{HealthMonitor, HealthViolation};
-
-    // The names under which these items were first released. They keep working.
-    #[doc(no_inline)]
-    pub use self::{HealthMonitor as Conduct, HealthProperty as Habit, HealthViolation as Lapse};
 }

@@ -88,8 +88,8 @@ impl EngineFailure {
             .and_then(|path| path.strip_prefix("line ")?.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok());
         let reason = error.reason();
         let mut args = Map::new();
-        for &(name, value) in reason.iter().flat_map(|reason| &reason.args) {
-            args.insert(name.into(), value.into());
+        for (name, value) in reason.iter().flat_map(|reason| &reason.args) {
+            args.insert((*name).into(), value.as_str().into());
         }
         Self {
             code: Code::Simulator(error.code),
@@ -98,11 +98,6 @@ impl EngineFailure {
             args: args.into(),
             details: Details { path: error.path.clone(), line, suggestion: None, refusal: None },
         }
-    }
-
-    /// For a message that raft-sim keeps as text.
-    pub(crate) fn of_message(message: &str) -> Self {
-        Self::of(&SimError::new(ErrorCode::InvalidScenario, message))
     }
 
     fn thrown(&self) -> JsValue {

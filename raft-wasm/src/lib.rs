@@ -22,15 +22,15 @@ mod workshop;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[cfg(feature = "engine")]
-pub use engine::{Replaying, Simulation};
+pub use engine::{RecordingReplayer, Simulation};
 #[cfg(feature = "debug")]
 pub use engine::{
     debug_advance, debug_borrow, debug_calls, debug_hashes, debug_memory, debug_node, debug_select, debug_step,
 };
 #[cfg(feature = "workshop")]
 pub use workshop::{
-    ContrastSimulation, Exploring, Judging, Playing, Shrinking, Sweeping, analyze_logs, export_recording, read_history,
-    replay_trace, scenario_runs,
+    ContrastSimulation, FailureShrinker, HistoryChecker, ScenarioPlayer, StateExplorer, SweepRunner, analyze_logs,
+    export_recording, read_history, replay_trace, scenario_runs,
 };
 
 /// Panics, as a bug would. For tests of how a page handles that.

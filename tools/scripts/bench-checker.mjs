@@ -11,5 +11,5 @@ const manifest = at('tools/bench/porcupine/Cargo.toml');
 
 mkdirSync(histories, { recursive: true });
 await run('cargo', ['build', '--release', '--locked', '--manifest-path', manifest, '--target-dir', folder]);
-const example = ['--quiet', '--release', '-p', 'raft-sim', '--example', 'judge_speed'];
+const example = ['--quiet', '--release', '-p', 'raft-sim', '--example', 'checker_speed'];
 await run('cargo', ['run', ...example, '--', histories, join(folder, 'release/porcupine-peer')], { inherit: true });

@@ -67,7 +67,7 @@ async function workshop(browser) {
   await page.evaluate(async () => {
     const { createGlue } = await import('/workshop-glue.js');
     const module = await WebAssembly.compileStreaming(fetch('/raft_workshop_bg.wasm'));
-    const { Judging } = createGlue(module);
+    const { HistoryChecker } = createGlue(module);
     const msOf = (work) => {
       const start = performance.now();
       work();
@@ -78,17 +78,17 @@ async function workshop(browser) {
       const bytes = new TextEncoder().encode(text);
       return msOf(() => {
         for (let time = 0; time < times; time += 1) {
-          const judging = Judging.ofHistory(bytes, 'linearizable');
-          judging.advance();
-          judging.free();
+          const checker = HistoryChecker.ofHistory(bytes, 'linearizable');
+          checker.advance();
+          checker.free();
         }
       });
     };
     globalThis.explore = (config) =>
       msOf(() => {
-        const exploring = createGlue(module).Exploring.create(JSON.stringify(config), config.bounds.states);
-        globalThis.states = exploring.advance(2 ** 32 - 1).states;
-        exploring.free();
+        const explorer = createGlue(module).StateExplorer.create(JSON.stringify(config), config.bounds.states);
+        globalThis.states = explorer.advance(2 ** 32 - 1).states;
+        explorer.free();
       });
   });
   return page;

@@ -4,10 +4,13 @@ use std::fmt;
 
 use serde::Serialize;
 
+use super::reasons::Reason;
+
 /// The kind of error. The codes are stable, so programs can match on them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
+#[non_exhaustive]
 pub enum ErrorCode {
     /// No server has this id.
     UnknownServer,
@@ -40,7 +43,7 @@ pub enum ErrorCode {
     /// A server is in two groups of a partition, or a link joins a server to itself.
     InvalidLink,
     /// A client history must be checked, but this build has no consistency checkers (feature `checkers`).
-    NeedsJudges,
+    NeedsCheckers,
     /// The cluster's design does not support this; the message says what it lacks.
     UnsupportedByDesign,
 }
@@ -55,12 +58,14 @@ pub struct SimError {
     /// Where in a JSON document, like `script[3].do.server`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub path: Option<String>,
+    #[serde(skip)]
+    pub(crate) reason: Option<Box<Reason>>,
 }
 
 impl SimError {
     /// An error with a code and a message.
     pub fn new(code: ErrorCode, message: impl Into<String>) -> Self {
-        Self { code, message: message.into(), path: None }
+        Self { code, message: message.into(), path: None, reason: None }
     }
 
     /// The same error, located at `path` in a document.

@@ -2,6 +2,7 @@
 
 /// A health property: behaviour expected of a healthy cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
 pub enum HealthProperty {
     /// If a majority is running, a leader is elected within ten maximum election timeouts of the last disturbance.
     LeaderAppears,

@@ -2,6 +2,7 @@
 
 /// A liveness property of a healed cluster. It must hold within ten maximum election timeouts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
 pub enum Liveness {
     /// Exactly one server leads.
     OneLeader,

@@ -23,6 +23,7 @@ pub struct Amount(
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
+#[non_exhaustive]
 pub enum MetricName {
     /// Acknowledged operations of clients per second; a total is the average of the run.
     Throughput,

@@ -134,8 +134,10 @@ fn run_all(scenario: &Scenario, as_json: bool) -> CliResult<bool> {
 fn json_report(lab: &ScenarioRunner) -> Value {
     let problems = lab.problems();
     let expectations = lab.script().results().iter();
-    let expectations =
-        expectations.map(|result| json!({ "line": result.line + 1, "held": result.held, "problem": result.problem }));
+    let expectations = expectations.map(|result| {
+        let problem = result.problem.as_ref().map(ToString::to_string);
+        json!({ "line": result.line + 1, "held": result.held, "problem": problem })
+    });
     let mut report = json!({
         "scenario": lab.scenario().id,
         "steps": lab.steps(),
@@ -158,7 +160,7 @@ fn json_report(lab: &ScenarioRunner) -> Value {
                 })
                 .collect();
             report["healthViolations"] = (world.health_violations().iter())
-                .map(|found| json!({ "id": found.habit.id(), "timeMs": found.time.ms(), "message": found.fact }))
+                .map(|found| json!({ "id": found.property.id(), "timeMs": found.time.ms(), "message": found.fact }))
                 .collect();
         }
         ScenarioRunner::Contrast(timeline) => {
@@ -205,7 +207,7 @@ fn text_report(lab: &ScenarioRunner) -> String {
                 _ = writeln!(out, "{} at step {}: {}", found.violation.invariant.id(), found.step, found.violation);
             }
             for found in timeline.world().health_violations() {
-                _ = writeln!(out, "{} at {}: {}", found.habit.id(), found.time, found.fact);
+                _ = writeln!(out, "{} at {}: {}", found.property.id(), found.time, found.fact);
             }
         }
         ScenarioRunner::Contrast(timeline) => {

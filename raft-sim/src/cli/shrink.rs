@@ -41,14 +41,8 @@ pub(super) fn run(args: &Args) -> CliResult {
     let rates = args.trial.fault_rates()?;
     let chaos = Chaos::new(style, seed).with_fault_rates(&rates).guided(args.trial.guided);
     output::check(args.out.as_deref())?;
-    let (versions_back, failure) = Trial::of_each_version(&chaos, &args.trial.without)
-        .enumerate()
-        .find_map(|(versions_back, mut trial)| Some((versions_back, trial.failure()?)))
-        .ok_or_else(|| format!("nothing fails in {} seed {seed}", style.name()))?;
-    if versions_back > 0 {
-        let version = failure.scenario().version;
-        eprintln!("this seed fails only with the servers of scenario version {version}; the result has that version");
-    }
+    let mut trial = Trial::of(chaos, &args.trial.without);
+    let failure = trial.failure().ok_or_else(|| format!("nothing fails in {} seed {seed}", style.name()))?;
     let before = failure.len();
     let mut shrinker = Shrinker::new(failure);
     let mut progress = Progress::new(None);

@@ -80,7 +80,7 @@ pub(super) struct TrialArgs {
     /// clockRate, membership, transfer.
     ///
     /// The rate off means 0.
-    #[arg(long = "fault-rate", visible_alias = "dial", value_name = "KIND=RATE")]
+    #[arg(long = "fault-rate", value_name = "KIND=RATE")]
     fault_rates: Vec<String>,
     /// Choose the faults that add most coverage; finds more per seed and takes several times as long
     #[arg(long)]
@@ -100,7 +100,7 @@ pub(super) fn run(args: &Args) -> CliResult {
         seeds: args.seeds.clone(),
         styles: args.styles.clone(),
         without: args.trial.without.clone(),
-        dials: args.trial.fault_rates()?,
+        fault_rates: args.trial.fault_rates()?,
         shard: args.shard,
         shrink_runs: if args.shrink { SHRINK_RUNS } else { 0 },
         outsiders: args.outsiders,

@@ -16,6 +16,7 @@ const COPY_EVERY: Time = Time(50_000);
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(tag = "type", rename_all = "camelCase", rename_all_fields = "camelCase")]
+#[non_exhaustive]
 pub enum Design {
     /// Raft.
     #[default]

@@ -12,6 +12,7 @@ use crate::base::suggest::closest_name;
 /// A rule of the software around the Raft node. Without it the protocol is unchanged, but the service is slower or
 /// weaker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
 pub enum WorldRule {
     /// A snapshot captures the state at its start while the server keeps running (§7). Without this rule the server
     /// blocks until the snapshot is done.
@@ -70,6 +71,7 @@ macro_rules! rule_names {
         #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
         #[serde(rename_all = "camelCase")]
         #[allow(missing_docs, reason = "the variants are documented where the rules are")]
+        #[non_exhaustive]
         pub enum RuleName { $($rule,)* $($world,)* }
 
         impl RuleName {

@@ -100,10 +100,10 @@ fn check_bounds(value: &Value, is_server: bool) -> Result<(), SimError> {
 fn classified(error: SimError, argument: &str) -> ArgumentError {
     let reason = error.reason();
     // `str::parse` would add a second parser of floats to the wasm module.
-    let number = |name| json_value(reason.as_ref()?.arg(name)?).ok()?.as_f64();
+    let number = |name| json_value(reason?.arg(name)?).ok()?.as_f64();
     let path = error.path.as_deref().unwrap_or_default();
     let is_duration = number("got").is_some_and(|ms| (0.0..=MAX_MS).contains(&ms));
-    let is_malformed = match reason.as_ref().map_or("", |reason| reason.name) {
+    let is_malformed = match reason.map_or("", |reason| reason.name) {
         "needs_string" if path == "rule" => {
             return ArgumentError { error: error.with_code(ErrorCode::UnknownRule).at(argument), is_malformed: false };
         }
@@ -112,7 +112,7 @@ fn classified(error: SimError, argument: &str) -> ArgumentError {
         // These two are durations, which may have a fraction anywhere else.
         "needs_count" if path == "options.heartbeatMs" || path.starts_with("options.electionTimeoutMs") => !is_duration,
         "needs_count" if path.ends_with("Bytes") => {
-            reason.as_ref().and_then(|reason| reason.arg("got")).is_none_or(|got| got.parse::<u64>().is_err())
+            reason.and_then(|reason| reason.arg("got")).is_none_or(|got| got.parse::<u64>().is_err())
         }
         // The name of a metric.
         "none_of" => !path.ends_with("name"),

@@ -13,13 +13,14 @@ use crate::check::liveness::Liveness;
 
 /// The property that is violated without a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
 pub enum ExpectedViolation {
     /// A safety invariant: `I1` to `I36`.
     Invariant(Invariant),
     /// A liveness property, checked when the script ends: `L1` to `L5`.
     Liveness(Liveness),
     /// A health property, checked by the monitor in [`crate::health`]: `C1` to `C9`.
-    Habit(HealthProperty),
+    Health(HealthProperty),
     /// A consistency level of the client history: `linearizable`, `sequential`, `monotonic-reads` and so on.
     Level(Level),
     /// The conditions under `expectOff`: `expectation`.
@@ -33,7 +34,7 @@ impl ExpectedViolation {
         // Leader stability is checked while other servers rejoin, not at the end of a script.
         let is_checked = |property: &Liveness| *property != Liveness::LeaderStays;
         let liveness = Liveness::ALL.iter().copied().filter(is_checked).map(Self::Liveness);
-        let health = HealthProperty::ALL.iter().copied().map(Self::Habit);
+        let health = HealthProperty::ALL.iter().copied().map(Self::Health);
         let levels = Level::ALL.map(Self::Level);
         invariants.chain(liveness).chain(health).chain(levels).chain([Self::Expectation])
     }
@@ -53,7 +54,7 @@ impl ExpectedViolation {
         match self {
             Self::Invariant(invariant) => invariant.id(),
             Self::Liveness(property) => property.id(),
-            Self::Habit(property) => property.id(),
+            Self::Health(property) => property.id(),
             Self::Level(level) => level.name(),
             Self::Expectation => "expectation",
         }

@@ -202,9 +202,9 @@ impl Scenario {
 
     /// Whether its runs need the health monitor.
     pub(crate) fn needs_health_monitor(&self) -> bool {
-        let is_health_violation = |condition: &Condition| matches!(condition, Condition::Lapse { .. });
+        let is_health_violation = |condition: &Condition| matches!(condition, Condition::HealthViolation { .. });
         let mut conditions = self.script.iter().flat_map(|line| line.conditions().map(|(_, condition)| condition));
-        matches!(self.breaks, Some(ExpectedViolation::Habit(_)))
+        matches!(self.breaks, Some(ExpectedViolation::Health(_)))
             || conditions.any(|condition| condition.has(&is_health_violation))
     }
 

@@ -8,7 +8,7 @@ use crate::world::simulation::Marker;
 
 /// Commits are stored separately. There are several per command, and a search for an election should not scan them.
 #[derive(Clone, Default)]
-pub(super) struct Landmarks {
+pub(super) struct Markers {
     marks: Vec<Mark>,
     commits: Vec<Commit>,
 }
@@ -28,7 +28,7 @@ struct Commit {
     time: Time,
 }
 
-impl Landmarks {
+impl Markers {
     /// Notes an event that comes after all others.
     pub(super) fn push(&mut self, event: EventId, time: Time, Marker { commit, term }: Marker) {
         if let Some(index) = commit {

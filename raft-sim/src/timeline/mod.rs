@@ -30,7 +30,7 @@ use crate::scenario::condition::Condition;
 use crate::world::raft::World;
 use crate::world::simulation::Simulation;
 use checkpoints::Checkpoints;
-use markers::Landmarks;
+use markers::Markers;
 pub use recording::Recording;
 pub(crate) use recording::Route;
 pub use replay::Replay;
@@ -69,7 +69,7 @@ pub struct Branch<W: Simulation = World> {
     pub name: String,
     interventions: Vec<Intervention>,
     events: Trace<W::Kind>,
-    landmarks: Landmarks,
+    markers: Markers,
     checkpoints: Checkpoints<W>,
     head_step: u32,
     /// The time of the last step, which may have no event.
@@ -111,7 +111,7 @@ impl<W: Simulation> Timeline<W> {
             name: "main".into(),
             interventions: Vec::new(),
             events: Trace::default(),
-            landmarks: Landmarks::default(),
+            markers: Markers::default(),
             checkpoints: Checkpoints::new(world.clone()),
             head_step: 0,
             head_time: Time(0),
@@ -190,19 +190,19 @@ impl<W: Simulation> Timeline<W> {
     /// included only if `commits` is set.
     pub fn markers(&self, since: EventId, commits: bool) -> impl Iterator<Item = (EventId, u64, Event<W::Kind>)> {
         let branch = self.branch();
-        let events = branch.events.pick(branch.landmarks.since(since, commits));
-        events.map(|(id, event)| (id, branch.landmarks.term_at(id), event))
+        let events = branch.events.pick(branch.markers.since(since, commits));
+        events.map(|(id, event)| (id, branch.markers.term_at(id), event))
     }
 
     /// The event that first committed the highest committed entry, up to the current moment.
     pub fn last_decision(&self) -> Option<EventId> {
-        self.branch().landmarks.last_decision(EventId(self.world.events()))
+        self.branch().markers.last_decision(EventId(self.world.events()))
     }
 
     /// The time of the first commit in each window of this length, over the whole branch. Windows are counted from the
     /// start of the run. The cost depends on the number of windows, not of commits.
     pub fn commit_times(&self, window: Time) -> impl Iterator<Item = Time> {
-        self.branch().landmarks.commit_times(window)
+        self.branch().markers.commit_times(window)
     }
 
     /// Executes the next step, or replays it if it is already recorded. Returns `false` if nothing is left to happen.
@@ -441,8 +441,8 @@ impl<W: Simulation> Branch<W> {
 
     fn record(&mut self, events: &[Event<W::Kind>], world: &W) {
         for event in events {
-            if let Some(landmark) = W::landmark(event) {
-                self.landmarks.push(EventId(self.events.len() as u32), event.time, landmark);
+            if let Some(marker) = W::marker(event) {
+                self.markers.push(EventId(self.events.len() as u32), event.time, marker);
             }
             self.events.push(event);
         }
@@ -466,7 +466,7 @@ impl<W: Simulation> Branch<W> {
             name,
             interventions: self.interventions.iter().take_while(|done| done.step < step).cloned().collect(),
             events,
-            landmarks: self.landmarks.before(EventId(world.events())),
+            markers: self.markers.before(EventId(world.events())),
             checkpoints: self.checkpoints.up_to(step),
             head_step: step,
             head_time: world.now(),

@@ -41,7 +41,11 @@ impl Scenario {
             let line = script.lines().get(result.line);
             let expected = line.and_then(|line| script.claim(line, Some(result), world.rules()));
             let expected = expected.map_or_else(String::new, ToString::to_string);
-            let error = SimError::new(ErrorCode::InvalidScenario, result.problem.clone().unwrap_or(expected));
+            let error = match &result.problem {
+                // A path inside the action moves into the message, so that the error's own path is only the line.
+                Some(problem) => SimError { message: problem.to_string(), path: None, ..problem.clone() },
+                None => SimError::new(ErrorCode::InvalidScenario, expected),
+            };
             problems.push(error.at(format!("line {}", result.line + 1)));
         }
         let is_off = self.is_rule_off(world);
@@ -51,7 +55,7 @@ impl Scenario {
                 problems.push(reasons::not_violated(breaks.id()));
             }
             Some(
-                breaks @ (ExpectedViolation::Liveness(_) | ExpectedViolation::Habit(_) | ExpectedViolation::Level(_)),
+                breaks @ (ExpectedViolation::Liveness(_) | ExpectedViolation::Health(_) | ExpectedViolation::Level(_)),
             ) if !is_off && world.is_broken(breaks) => {
                 problems.push(reasons::still_violated(breaks.id()));
             }

@@ -4,7 +4,6 @@ pub mod chaos;
 pub(crate) mod explorer;
 pub mod export;
 pub mod logs;
-mod released_names;
 pub(crate) mod scenario_runner;
 pub mod shrink;
 pub mod sweep;

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::simulation::Simulation;
+use crate::base::error::{ErrorCode, SimError};
 use crate::base::reasons;
 use crate::base::time::Time;
 use crate::model::rules::{RuleName, RuleSet};
@@ -34,8 +35,8 @@ pub struct Expected {
     pub held: bool,
     /// In which step it was decided.
     pub step: u32,
-    /// Why the line could not run, as text for the user.
-    pub problem: Option<String>,
+    /// Why the line could not run.
+    pub problem: Option<SimError>,
     /// Whether the script's rule was off at that point, which selects the expectation.
     pub is_off: bool,
 }
@@ -140,7 +141,7 @@ pub(crate) fn run(world: &mut impl Simulation) {
     let cursor = world.script();
     let Some(line) = cursor.line().cloned() else { return };
     if is_meanwhile_violated(world, &line) {
-        decide(world, false, Some(reasons::meanwhile_violated().message));
+        decide(world, false, Some(reasons::meanwhile_violated()));
         return end(world);
     }
     if let Some(condition) = &line.when
@@ -149,12 +150,12 @@ pub(crate) fn run(world: &mut impl Simulation) {
         if world.now() < cursor.deadline(&line) {
             return update(world);
         }
-        decide(world, false, Some(reasons::wait_timed_out().message));
+        decide(world, false, Some(reasons::wait_timed_out()));
         return end(world);
     }
     if let Some(action) = &line.action {
         if let Err(error) = world.check(action) {
-            decide(world, false, Some(error.to_string()));
+            decide(world, false, Some(error.with_code(ErrorCode::InvalidScenario)));
             return end(world);
         }
         // The line's expectation sees the effects of its action.
@@ -178,7 +179,7 @@ fn is_meanwhile_violated(world: &impl Simulation, line: &ScriptStep) -> bool {
     world.script().meanwhile(line, world.rules()).is_some_and(|condition| !world.holds(condition))
 }
 
-fn decide(world: &mut impl Simulation, held: bool, problem: Option<String>) {
+fn decide(world: &mut impl Simulation, held: bool, problem: Option<SimError>) {
     let (line, step) = (world.script().position, world.steps());
     let number = world.script().results.len() as u32;
     let is_off = world.script().is_off(world.rules());

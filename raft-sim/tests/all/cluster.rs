@@ -1,7 +1,7 @@
 //! Snapshots, changes of membership, reads and leadership transfers, as a person asks for them.
 
 use raft_core::NodeId;
-use raft_sim::told::Value;
+use raft_sim::values::Value;
 use raft_sim::{
     Action, ClusterConfig, Condition, ErrorCode, EventId, Membership, OptionsConfig, Outcome, ReadName, RuleName, Time,
     Timeline,

@@ -18,8 +18,8 @@ pub(crate) fn two_changes(seed: u64, rule: RuleName, on: bool) -> Option<String>
     let mut others = (1..=4).filter(|&id| id != old && id != new);
     let (follower, stranger) = (others.next()?, others.next()?);
     stage.act(&Action::Partition { groups: vec![vec![new, follower], vec![old, stranger, 5]] });
-    stage.act(&Action::Mend { a: old, b: stranger, one_way: false });
-    stage.act(&Action::Mend { a: old, b: 5, one_way: false });
+    stage.act(&Action::Reconnect { a: old, b: stranger, one_way: false });
+    stage.act(&Action::Reconnect { a: old, b: 5, one_way: false });
     stage.act(&change(new, Membership::Remove { remove: old }));
     stage.wait(3_000);
     stage.violation()

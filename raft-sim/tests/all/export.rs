@@ -1,8 +1,8 @@
 //! Exports: what they look like, that nothing in a run can break them, and that a trace runs again to the same end.
 
 use raft_sim::chaos::{Chaos, Style};
+use raft_sim::consistency::{Act, History};
 use raft_sim::export::{ExportOptions, Format, SHIVIZ_REGEX, Trace};
-use raft_sim::judge::{Act, History};
 use raft_sim::{Action, BranchId, ClusterConfig, ErrorCode, LoadConfig, OperationMix, Scenario, Time, Timeline};
 use serde_json::{Value, json};
 
@@ -63,7 +63,7 @@ fn troubled(seed: u64) -> Timeline {
     let mut timeline = Timeline::of_cluster(chaos.cluster().clone()).unwrap();
     while chaos.next_time() < Time::of_ticks(1_000) {
         timeline.advance_to(chaos.next_time(), usize::MAX);
-        for action in chaos.strike(timeline.world()) {
+        for action in chaos.next_fault(timeline.world()) {
             let _ = timeline.act(&action);
         }
     }
@@ -401,7 +401,7 @@ fn knossos_has_a_model_for_the_history() {
     assert_eq!((Vec::from_iter(functions), warning), (vec![":cas".into(), ":read".into(), ":write".to_owned()], None));
     assert_eq!(field(edn.lines().nth(1).unwrap(), ":time "), (history.operations[0].call * 1_000).to_string());
     let swaps = history.operations.iter().filter(|operation| matches!(operation.act, Act::Cas { swapped: true, .. }));
-    let swaps = swaps.filter(|operation| operation.status == raft_sim::judge::Status::Ok);
+    let swaps = swaps.filter(|operation| operation.status == raft_sim::consistency::Status::Ok);
     assert_eq!(edn.matches(":type :ok, :f :cas").count(), swaps.count(), "Knossos takes an :ok cas for a swap");
     assert!(edn.contains(":mismatch true"));
 

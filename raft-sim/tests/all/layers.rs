@@ -91,7 +91,7 @@ fn forbidden_imports_are_detected_in_every_form() {
         ("model/rules.rs", "use super::{event, super::timeline};", "timeline"),
         ("model/mod.rs", "use super::scenario::Scenario;", "scenario"),
         ("model/mod.rs", "mod tests { use super::super::world; }", "world"),
-        ("model/rules.rs", "use crate::{Time, judge::Level};", "Time judge"),
+        ("model/rules.rs", "use crate::{Time, consistency::Level};", "Time consistency"),
         ("model/rules.rs", "use crate::*;", "*"),
         ("model/rules.rs", "use crate as root;", "crate"),
     ] {

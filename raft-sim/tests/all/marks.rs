@@ -1,7 +1,7 @@
 //! The mark of a modified Raft in what leaves the playground.
 
+use raft_sim::consistency::History;
 use raft_sim::export::Format;
-use raft_sim::judge::History;
 use raft_sim::{Action, ClusterConfig, RuleName, Time, Timeline};
 use serde_json::Value;
 

@@ -28,17 +28,6 @@ fn help_is_given_everywhere() {
     }
 }
 
-/// Goal: a seed from a sweep of an earlier release still shrinks, with the newest servers that it fails on.
-#[test]
-fn shrink_tries_earlier_versions() {
-    for (seed, version) in [("763", 4), ("183", 3), ("6", 2)] {
-        let trial =
-            ["shrink", "--style", "swarm", "--seed", seed, "--without", "election-restriction", "--budget", "1"];
-        let scenario: serde_json::Value = serde_json::from_slice(&program(&trial).stdout).unwrap();
-        assert_eq!(scenario["version"], version);
-    }
-}
-
 /// Goal: a program that reads only the first line is no error that anybody hears of.
 #[cfg(unix)]
 #[test]

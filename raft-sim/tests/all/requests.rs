@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raft_sim::judge::{DEFAULT_BUDGET, History, Status};
+use raft_sim::consistency::{DEFAULT_BUDGET, History, Status};
 use raft_sim::{
     Action, ClientsConfig, ClusterConfig, Condition, EventId, LoadConfig, Operation, OperationKind, OperationMix,
     Outcome, ReadName, RuleName, Time, Timeline,

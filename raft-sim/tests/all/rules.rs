@@ -49,26 +49,26 @@ enum Trouble {
     Experiment(&'static str, fn(u64, RuleName, bool) -> Option<String>),
 }
 
-use Trouble::{Chaos, DirectedTest as ByDrill, Experiment};
+use Trouble::{Chaos, DirectedTest as Directed, Experiment};
 
 const ALL: &[Missed] = &[
     Missed { rule: RuleName::PersistVote, by: Chaos(Style::PowerLoss), seeds: 10 },
     Missed { rule: RuleName::PersistTerm, by: Chaos(Style::PowerLoss), seeds: 10 },
     Missed { rule: RuleName::PersistLog, by: Chaos(Style::PowerLoss), seeds: 20 },
     Missed { rule: RuleName::Majority, by: Chaos(Style::Swarm), seeds: 5 },
-    Missed { rule: RuleName::RandomisedTimeout, by: ByDrill, seeds: 5 },
-    Missed { rule: RuleName::RedrawTimeout, by: ByDrill, seeds: 200 },
+    Missed { rule: RuleName::RandomisedTimeout, by: Directed, seeds: 5 },
+    Missed { rule: RuleName::RedrawTimeout, by: Directed, seeds: 200 },
     Missed { rule: RuleName::StepDownOnHigherTerm, by: Chaos(Style::PowerLoss), seeds: 50 },
-    Missed { rule: RuleName::PreVote, by: ByDrill, seeds: 20 },
-    Missed { rule: RuleName::CheckQuorum, by: ByDrill, seeds: 5 },
-    Missed { rule: RuleName::VoteStickiness, by: ByDrill, seeds: 20 },
+    Missed { rule: RuleName::PreVote, by: Directed, seeds: 20 },
+    Missed { rule: RuleName::CheckQuorum, by: Directed, seeds: 5 },
+    Missed { rule: RuleName::VoteStickiness, by: Directed, seeds: 20 },
     Missed { rule: RuleName::ElectionRestriction, by: Chaos(Style::LeaderCrashes), seeds: 20 },
     Missed { rule: RuleName::ConsistencyCheck, by: Chaos(Style::PowerLoss), seeds: 50 },
-    Missed { rule: RuleName::FastBackup, by: ByDrill, seeds: 5 },
+    Missed { rule: RuleName::FastBackup, by: Directed, seeds: 5 },
     Missed { rule: RuleName::TruncateOnConflict, by: Chaos(Style::LateMessages), seeds: 10 },
     Missed { rule: RuleName::CommitCurrentTermOnly, by: Chaos(Style::LeaderCrashes), seeds: 20 },
-    Missed { rule: RuleName::NoOp, by: ByDrill, seeds: 20 },
-    Missed { rule: RuleName::FlowControl, by: ByDrill, seeds: 5 },
+    Missed { rule: RuleName::NoOp, by: Directed, seeds: 20 },
+    Missed { rule: RuleName::FlowControl, by: Directed, seeds: 5 },
     Missed { rule: RuleName::ReadIndex, by: Chaos(Style::Reads), seeds: 200 },
     Missed { rule: RuleName::RetainSuffix, by: Chaos(Style::LateSnapshots), seeds: 50 },
     Missed { rule: RuleName::JointConsensus, by: Chaos(Style::Reconfiguration), seeds: 200 },
@@ -129,16 +129,16 @@ fn search(missed: &Missed) -> (String, Option<(u64, String)>) {
             let rule = missed.rule.rule().expect("the checker judges rules of Raft");
             let first = (0..missed.seeds).find_map(|seed| {
                 let mut trial = Trial::with_rules(style, seed, Rules::SAFE.without(rule));
-                trial.endure().err()?;
+                trial.run_faults().err()?;
                 let found = trial.world().violations().get(0).expect("the trial ended at a violation");
                 let invariant = found.violation.invariant;
                 Some((seed, format!("{} {}", invariant.id(), invariant.name())))
             });
             (format!("{style:?}"), first)
         }
-        ByDrill => {
+        Directed => {
             let rule = missed.rule.rule().expect("drills are about rules of Raft");
-            search_drill(rule, missed.seeds)
+            search_directed(rule, missed.seeds)
         }
         Experiment(name, run) => {
             let first = (0..missed.seeds).find_map(|seed| Some((seed, run(seed, missed.rule, false)?)));
@@ -147,14 +147,17 @@ fn search(missed: &Missed) -> (String, Option<(u64, String)>) {
     }
 }
 
-fn search_drill(rule: Rule, seeds: u64) -> (String, Option<(u64, String)>) {
+fn search_directed(rule: Rule, seeds: u64) -> (String, Option<(u64, String)>) {
     let rules = Rules::SAFE.without(rule);
-    let (drill, habit) = DirectedTest::of(rule).expect("a rule that protects no promise protects a habit");
+    let (test, property) = DirectedTest::of(rule).expect("a rule that protects no promise protects a habit");
     let first = (0..seeds).find_map(|seed| {
-        let lapses = drill.run(seed, rules);
-        lapses.iter().any(|lapse| lapse.habit == habit).then(|| (seed, format!("{} {}", habit.id(), habit.name())))
+        let violations = test.run(seed, rules);
+        violations
+            .iter()
+            .any(|violation| violation.property == property)
+            .then(|| (seed, format!("{} {}", property.id(), property.name())))
     });
-    (format!("{drill:?}"), first)
+    (format!("{test:?}"), first)
 }
 
 /// Goal: with all rules on, the same experiments see nothing wrong.
@@ -173,11 +176,13 @@ fn with_all_rules_on_the_experiments_see_nothing() {
 /// Goal: with all rules on, the same seeds of the same drills show no lapse of any habit.
 #[test]
 fn with_all_rules_on_every_habit_is_kept() {
-    for &drill in DirectedTest::ALL {
-        let lapses = parallel::over(0..BLAMELESS_SEEDS, |seed| {
-            let lapses = drill.run(seed, Rules::SAFE);
-            lapses.first().map(|lapse| format!("{drill:?} seed {seed}, {}: {}", lapse.habit.id(), lapse.fact))
+    for &test in DirectedTest::ALL {
+        let violations = parallel::over(0..BLAMELESS_SEEDS, |seed| {
+            let violations = test.run(seed, Rules::SAFE);
+            violations
+                .first()
+                .map(|violation| format!("{test:?} seed {seed}, {}: {}", violation.property.id(), violation.fact))
         });
-        assert!(lapses.is_empty(), "{} lapses:\n{}", lapses.len(), lapses.join("\n"));
+        assert!(violations.is_empty(), "{} lapses:\n{}", violations.len(), violations.join("\n"));
     }
 }

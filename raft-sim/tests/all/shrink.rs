@@ -2,8 +2,8 @@
 
 use crate::parallel;
 use raft_sim::chaos::{Failure, Style, Trial};
-use raft_sim::conduct::HealthProperty;
-use raft_sim::judge::{DEFAULT_BUDGET, Level};
+use raft_sim::consistency::{DEFAULT_BUDGET, Level};
+use raft_sim::health::HealthProperty;
 use raft_sim::shrink::Shrinker;
 use raft_sim::{ExpectedViolation, RuleName, Scenario, Timeline};
 
@@ -72,7 +72,7 @@ fn what_a_judge_finds_shrinks_to_a_scenario() {
     );
     let mut timeline = Timeline::new(scenario.clone()).unwrap();
     assert!(timeline.run_script(usize::MAX));
-    assert!(level.judge(&timeline.world().history(), DEFAULT_BUDGET).conflict().is_some());
+    assert!(level.check(&timeline.world().history(), DEFAULT_BUDGET).conflict().is_some());
     assert!(timeline.world().script().results().iter().all(|result| result.held));
 }
 
@@ -83,7 +83,7 @@ fn a_broken_habit_shrinks_to_a_scenario() {
     let scenario = Scenario::parse(&serde_json::to_string(&small.scenario()).unwrap()).unwrap();
     assert_eq!(
         (scenario.rule, scenario.breaks),
-        (Some(RuleName::CheckQuorum), Some(ExpectedViolation::Habit(HealthProperty::QuorumChecked)))
+        (Some(RuleName::CheckQuorum), Some(ExpectedViolation::Health(HealthProperty::QuorumChecked)))
     );
     let mut timeline = Timeline::new(scenario.clone()).unwrap();
     assert!(timeline.run_script(usize::MAX));

@@ -1,7 +1,7 @@
 //! The judges on what clients of simulated clusters saw: nothing to object to while all rules are on, and the right objection
 //! to the right operations when the rule is off that promises what is judged.
 
-use raft_sim::judge::{DEFAULT_BUDGET, Level, Verdict, clients_of};
+use raft_sim::consistency::{DEFAULT_BUDGET, Level, Verdict, clients_of};
 use raft_sim::{
     Action, ClientsConfig, ClusterConfig, Condition, LoadConfig, OperationMix, ReadName, RuleName, Scenario, Time,
     Timeline,
@@ -73,7 +73,7 @@ fn others(servers: u64, but: u64) -> Vec<u64> {
 
 /// How a run is judged at a level.
 fn judged(timeline: &Timeline, level: Level) -> Verdict {
-    level.judge(&timeline.world().history(), DEFAULT_BUDGET)
+    level.check(&timeline.world().history(), DEFAULT_BUDGET)
 }
 
 /// The operations that contradict each other at a level, and the names of their clients; empty if it holds.

@@ -157,9 +157,9 @@ fn a_result_says_how_a_trial_ended() {
 /// Goal: the lines of a sweep with dials carry them, and together with style and seed they are the same trial again, as a sweep and
 /// for shrinking; a dial that makes no sense is refused before anything runs.
 #[test]
-fn dials_are_part_of_a_trial() {
-    let dials = ["--dial", "crash=off", "--dial", "partition=300", "--without", "majority"];
-    let output = sweep(&[&["--seeds", "0..12"], &dials[..]].concat());
+fn fault_rates_are_part_of_a_trial() {
+    let fault_rates = ["--fault-rate", "crash=off", "--fault-rate", "partition=300", "--without", "majority"];
+    let output = sweep(&[&["--seeds", "0..12"], &fault_rates[..]].concat());
     let lines = String::from_utf8(output.stdout).unwrap();
     let results: Vec<serde_json::Value> = lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     assert!(results.iter().all(|result| result["dials"] == serde_json::json!({ "crash": 0, "partition": 300 })));
@@ -169,19 +169,19 @@ fn dials_are_part_of_a_trial() {
     let config = SweepConfig {
         seeds: 0..12,
         without: vec![RuleName::Majority],
-        dials: FaultRates::parse(&failed["dials"].to_string()).unwrap(),
+        fault_rates: FaultRates::parse(&failed["dials"].to_string()).unwrap(),
         ..SweepConfig::default()
     };
     let again: String = Sweep::new(config).unwrap().map(|result| result.to_json() + "\n").collect();
     assert_eq!(again, lines);
 
-    let shrunk = shrink(failed["seed"].as_u64().unwrap(), &dials);
+    let shrunk = shrink(failed["seed"].as_u64().unwrap(), &fault_rates);
     assert!(shrunk.status.success());
     let said = String::from_utf8(shrunk.stderr).unwrap();
     assert!(said.starts_with(failed["property"].as_str().unwrap()), "{said}");
 
     for wrong in ["crush=1", "crash=6001", "crash"] {
-        let refused = sweep(&["--seeds", "0..2", "--dial", wrong]);
+        let refused = sweep(&["--seeds", "0..2", "--fault-rate", wrong]);
         assert_eq!((refused.status.code(), refused.stdout.len()), (Some(2), 0), "{wrong}");
     }
 }

@@ -22,7 +22,7 @@ fn troubled(seed: u64) -> Timeline {
     let mut timeline = Timeline::of_cluster(chaos.cluster().clone()).unwrap();
     while chaos.next_time() < Time::of_ticks(1_500) {
         timeline.advance_to(chaos.next_time(), usize::MAX);
-        for action in chaos.strike(timeline.world()) {
+        for action in chaos.next_fault(timeline.world()) {
             let _ = timeline.act(&action);
         }
     }
@@ -459,7 +459,7 @@ fn jumps_between_branches_find_the_moments_of_each() {
     let walks = [0, 1, 2].map(|branch| {
         timeline.switch_branch(BranchId(branch), None).unwrap();
         let mut hashes = Vec::new();
-        timeline.retrace(|world, _| hashes.push(world.trace_hash()));
+        timeline.for_each_step(|world, _| hashes.push(world.trace_hash()));
         hashes
     });
     for i in 0..300_usize {

@@ -4,7 +4,7 @@
 mod debug;
 mod frame;
 mod look;
-mod replaying;
+mod replayer;
 mod views;
 mod vocabulary;
 
@@ -18,7 +18,7 @@ use crate::boundary::{JsResult, RefusalDetails, json_of, json_text, thrown, thro
 pub use debug::{
     debug_advance, debug_borrow, debug_calls, debug_hashes, debug_memory, debug_node, debug_select, debug_step,
 };
-pub use replaying::Replaying;
+pub use replayer::RecordingReplayer;
 
 /// A cluster and its timeline.
 #[wasm_bindgen]
@@ -57,7 +57,7 @@ impl Simulation {
         Ok(Self { timeline: Timeline::new(scenario).map_err(thrown)? })
     }
 
-    /// The run with all its branches, as JSON text; [`Replaying`] replays it.
+    /// The run with all its branches, as JSON text; [`RecordingReplayer`] replays it.
     pub fn save(&self) -> JsResult<String> {
         json_text(&self.timeline.document())
     }

@@ -276,7 +276,7 @@ fn view(timeline: &Timeline<BaselineWorld>) -> ContrastView {
             Status::Paused => "paused",
         },
         is_primary: server.is_primary(),
-        epoch: server.epoch().map(|reign| reign.epoch as f64),
+        epoch: server.epoch().map(|epoch| epoch.number as f64),
         state: server.state().map(|(key, value)| (key.to_string(), value.to_string())).collect(),
     });
     let messages = world.messages().into_iter().map(|in_flight| ContrastMessageView {
@@ -325,17 +325,17 @@ fn event_view(world: &BaselineWorld, id: EventId, event: &Event<BaselineEventKin
 
 fn fact(kind: &BaselineEventKind) -> Option<ContrastFact> {
     let fact = match kind {
-        BaselineEventKind::Happened(happening) => match happening {
+        BaselineEventKind::Happened(node_event) => match node_event {
             NodeEvent::Keeps { key, value, .. } => {
                 ContrastFact::Keeps { key: key.to_string(), value: value.as_deref().map(Into::into) }
             }
             NodeEvent::Conflict { key, .. } => ContrastFact::Conflict { key: key.to_string() },
-            NodeEvent::Mirrored { reign, .. } => {
-                ContrastFact::Mirrored { primary: reign.primary.0 as f64, epoch: reign.epoch as f64 }
+            NodeEvent::Mirrored { epoch, .. } => {
+                ContrastFact::Mirrored { primary: epoch.primary.0 as f64, epoch: epoch.number as f64 }
             }
-            NodeEvent::TookOver { reign } => ContrastFact::TookOver { epoch: reign.epoch as f64 },
-            NodeEvent::SteppedDown { reign, lost } => {
-                let (primary, epoch) = (reign.primary.0 as f64, reign.epoch as f64);
+            NodeEvent::TookOver { epoch } => ContrastFact::TookOver { epoch: epoch.number as f64 },
+            NodeEvent::SteppedDown { epoch, lost } => {
+                let (primary, epoch) = (epoch.primary.0 as f64, epoch.number as f64);
                 ContrastFact::SteppedDown { primary, epoch, lost: *lost }
             }
         },

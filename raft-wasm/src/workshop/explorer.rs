@@ -9,7 +9,7 @@ use crate::boundary::{JsResult, thrown, to_js};
 
 /// A running state-space search.
 #[wasm_bindgen]
-pub struct Exploring {
+pub struct StateExplorer {
     explorer: Explorer,
 }
 
@@ -36,7 +36,7 @@ pub(crate) struct InvariantView {
 }
 
 #[wasm_bindgen]
-impl Exploring {
+impl StateExplorer {
     /// Starts a search of at most `max_states` states. `json` is its configuration.
     pub fn create(json: &str, max_states: u32) -> JsResult<Self> {
         let mut config = ExplorerConfig::parse(json).map_err(thrown)?;

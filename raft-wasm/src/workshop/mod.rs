@@ -1,12 +1,12 @@
 //! The workshop: long-running and rarely used tools.
 //!
-//! A class whose name ends in *-ing* is a task in progress. Its `advance` does one batch of work, so that the caller
+//! A class with the method `advance` is a task in progress. Each call does one batch of work, so that the caller
 //! can report progress or stop; `free` cancels it.
 
+mod checker;
 mod contrast;
 mod explorer;
 mod export;
-mod judge;
 mod logs;
 mod played;
 mod quorums;
@@ -17,14 +17,14 @@ use raft_sim::chaos::Style;
 use raft_sim::reasons;
 use raft_sim::{RuleName, SimError};
 
+pub use checker::{HistoryChecker, read_history};
 pub use contrast::ContrastSimulation;
-pub use explorer::Exploring;
+pub use explorer::StateExplorer;
 pub use export::{export_recording, replay_trace};
-pub use judge::{Judging, read_history};
 pub use logs::analyze_logs;
-pub use played::{Playing, scenario_runs};
-pub use shrink::Shrinking;
-pub use sweep::Sweeping;
+pub use played::{ScenarioPlayer, scenario_runs};
+pub use shrink::FailureShrinker;
+pub use sweep::SweepRunner;
 
 /// The style of chaos with this name.
 fn style(name: &str) -> Result<Style, SimError> {

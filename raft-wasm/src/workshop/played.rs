@@ -9,12 +9,12 @@ use crate::boundary::{JsResult, thrown, to_js};
 
 /// A scenario of any design that is being run to the end of its script.
 #[wasm_bindgen]
-pub struct Playing {
+pub struct ScenarioPlayer {
     lab: ScenarioRunner,
 }
 
 #[wasm_bindgen]
-impl Playing {
+impl ScenarioPlayer {
     /// The start of a scenario, as JSON text.
     pub fn create(json: &str) -> JsResult<Self> {
         Ok(Self { lab: Scenario::parse(json).and_then(ScenarioRunner::new).map_err(thrown)? })
@@ -85,5 +85,5 @@ pub(crate) struct ExpectationOutcome {
 
 fn outcome_view(result: &Expected) -> ExpectationOutcome {
     let Expected { line, held, step, problem, .. } = result.clone();
-    ExpectationOutcome { line, held, step, problem }
+    ExpectationOutcome { line, held, step, problem: problem.map(|problem| problem.to_string()) }
 }

@@ -13,7 +13,7 @@ use crate::boundary::{JsResult, thrown, to_js};
 
 /// A failed trial that is being shrunk.
 #[wasm_bindgen]
-pub struct Shrinking {
+pub struct FailureShrinker {
     shrinker: Shrinker,
     actions_before: usize,
 }
@@ -55,14 +55,14 @@ pub(crate) struct ShrunkFailure {
 }
 
 #[wasm_bindgen]
-impl Shrinking {
+impl FailureShrinker {
     /// Repeats the trial of a seed, which must fail.
     #[allow(clippy::needless_pass_by_value, reason = "lists come from JavaScript by value")]
     pub fn create(
         style_name: &str,
         seed: f64,
         without: Vec<String>,
-        dials: &str,
+        fault_rates: &str,
         guided: bool,
         diagnose: bool,
     ) -> JsResult<Self> {
@@ -71,11 +71,11 @@ impl Shrinking {
             return Err(thrown(reasons::outside_range(0, limits::MAX_SEED, seed).at("seed")));
         }
         let rules = rules(&without).map_err(thrown)?;
-        let dials = FaultRates::parse(dials).map_err(|error| thrown(error.at("dials")))?;
-        let chaos = Chaos::new(style, seed as u64).with_fault_rates(&dials).guided(guided);
-        let failure = Trial::of_each_version(&chaos, &rules)
-            .find_map(|trial| if diagnose { trial.diagnosed() } else { trial }.failure())
-            .ok_or_else(|| thrown(reasons::trial_passes(style.name(), seed)))?;
+        let fault_rates = FaultRates::parse(fault_rates).map_err(|error| thrown(error.at("dials")))?;
+        let chaos = Chaos::new(style, seed as u64).with_fault_rates(&fault_rates).guided(guided);
+        let trial = Trial::of(chaos, &rules);
+        let mut trial = if diagnose { trial.diagnosed() } else { trial };
+        let failure = trial.failure().ok_or_else(|| thrown(reasons::trial_passes(style.name(), seed)))?;
         Ok(Self { actions_before: failure.len(), shrinker: Shrinker::new(failure) })
     }
 

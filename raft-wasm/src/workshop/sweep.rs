@@ -10,12 +10,12 @@ use crate::boundary::{JsResult, thrown, to_js};
 
 /// A sweep in progress.
 #[wasm_bindgen]
-pub struct Sweeping {
+pub struct SweepRunner {
     sweep: Sweep,
 }
 
 #[wasm_bindgen]
-impl Sweeping {
+impl SweepRunner {
     /// Prepares the seeds from `first` to before `end`, each in every given style. Rules can be switched off, fault
     /// rates are given as JSON text, and `guided` enables coverage guidance.
     #[allow(clippy::needless_pass_by_value, reason = "lists come from JavaScript by value")]
@@ -24,7 +24,7 @@ impl Sweeping {
         end: f64,
         styles: Vec<String>,
         without: Vec<String>,
-        dials: &str,
+        fault_rates: &str,
         guided: bool,
     ) -> JsResult<Self> {
         let styles =
@@ -33,7 +33,7 @@ impl Sweeping {
             seeds: seed(first)..seed(end),
             styles: styles.collect::<Result<_, _>>().map_err(thrown)?,
             without: rules(&without).map_err(thrown)?,
-            dials: FaultRates::parse(dials).map_err(|error| thrown(error.at("dials")))?,
+            fault_rates: FaultRates::parse(fault_rates).map_err(|error| thrown(error.at("dials")))?,
             guided,
             ..SweepConfig::default()
         };

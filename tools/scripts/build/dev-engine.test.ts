@@ -5,7 +5,7 @@ import { run } from './run.mjs';
 
 const glueThatRuns = (code: string, method = 'runScript') =>
   `data:text/javascript,export const createGlue = () => ({
-    Replaying: { create: () => ({ append() {}, finish: () => ({ ${method}() { ${code} } }) }) },
+    RecordingReplayer: { create: () => ({ append() {}, finish: () => ({ ${method}() { ${code} } }) }) },
   });`;
 
 test('the built engine passes its trial', { tags: 'full' }, async () => {

@@ -45,7 +45,7 @@ if (workerData?.glue) {
     if (JSON.parse(text).cluster.design) continue;
     parentPort?.postMessage(file);
     try {
-      const replaying = createGlue(module).Replaying.create(true);
+      const replaying = createGlue(module).RecordingReplayer.create(true);
       replaying.append(text);
       replaying.finish().runScript(MAX_STEPS);
     } catch (error) {

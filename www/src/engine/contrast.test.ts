@@ -21,9 +21,9 @@ beforeAll(async () => {
 
 test('a run is the native run, bit for bit', () => {
   for (const { scenario, steps, traceHash, stateHash } of PINNED) {
-    const playing = glue.Playing.create(JSON.stringify(scenario));
-    while (playing.advance(100));
-    expect(playing.report()).toMatchObject({ isOver: true, steps, traceHash, stateHash });
+    const player = glue.ScenarioPlayer.create(JSON.stringify(scenario));
+    while (player.advance(100));
+    expect(player.report()).toMatchObject({ isOver: true, steps, traceHash, stateHash });
   }
 });
 

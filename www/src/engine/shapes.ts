@@ -74,7 +74,7 @@ function validated(check: 'checkAction' | 'checkCondition', value: unknown, path
     validator?.Simulation[check](copy);
   } catch (error) {
     if (!isErrorShape(error)) throw error;
-    if (error.code !== 'needsJudges') throw errorFrom(error);
+    if (error.code !== 'needsCheckers') throw errorFrom(error);
   }
   return copy;
 }

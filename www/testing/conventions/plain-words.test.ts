@@ -44,7 +44,7 @@ const REPLACES: Record<string, string[]> = {
 };
 
 /** Released names that documentation has to mention. Each is allowed only as a whole code span. */
-const RELEASED = ['dials', 'habit', 'harms', 'judges', 'lapse', 'mend', 'needsJudges', 'schemes'];
+const RELEASED = ['dials', 'habit', 'harms', 'judges', 'lapse', 'mend', 'schemes'];
 
 /** Returns the part of a line that users read. */
 type Filter = (line: string) => string;

@@ -113,7 +113,7 @@ impl History {
     /// Whether it satisfies a level, for scenario conditions. `None` if the search gives up.
     pub(crate) fn satisfies(&self, level: Level) -> Option<bool> {
         // Without the checkers, `require_checkers` refuses documents that would get here.
-        if !cfg!(feature = "judges") {
+        if !cfg!(feature = "checkers") {
             return None;
         }
         match level.check(self, MAX_CONDITION_STEPS) {
@@ -126,7 +126,7 @@ impl History {
 
 /// Refuses a document that needs the consistency checkers, in a build without them.
 pub(crate) fn require_checkers() -> Result<(), SimError> {
-    if cfg!(feature = "judges") {
+    if cfg!(feature = "checkers") {
         return Ok(());
     }
     Err(reasons::needs_checkers())

@@ -35,10 +35,6 @@ pub use simulated::clients_of;
 pub use value::Value;
 pub use verdict::{Conflict, Order, Verdict};
 
-// The name under which this item was first released. It keeps working.
-#[doc(no_inline)]
-pub use self::LevelVerdicts as Ladder;
-
 /// The default number of search steps after which a checker gives up. They take a few seconds.
 pub const DEFAULT_BUDGET: u64 = 10_000_000;
 

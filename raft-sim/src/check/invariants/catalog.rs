@@ -4,6 +4,7 @@ macro_rules! invariants {
     ($($variant:ident = $id:literal, $name:literal, $statement:literal, $why:literal;)*) => {
         /// A safety property of the whole cluster, over the whole run.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        #[non_exhaustive]
         pub enum Invariant { $(#[doc = $statement] $variant,)* }
 
         impl Invariant {

@@ -36,7 +36,7 @@ impl<M: Addressed> Network<M> {
     pub(crate) fn check_links(&self, action: &Action) -> Result<(), SimError> {
         match action {
             Action::Cut { a, b, .. }
-            | Action::Mend { a, b, .. }
+            | Action::Reconnect { a, b, .. }
             | Action::HoldLink { a, b, .. }
             | Action::ReleaseLink { a, b, .. }
             | Action::Flap { a, b, .. } => self.check_pair(*a, *b),
@@ -94,7 +94,7 @@ impl<M: Addressed> Network<M> {
     pub(crate) fn act(&mut self, action: &Action) -> Vec<Slot> {
         match action {
             Action::Cut { a, b, one_way } => self.set_cut(*a, *b, *one_way, true),
-            Action::Mend { a, b, one_way } => self.set_cut(*a, *b, *one_way, false),
+            Action::Reconnect { a, b, one_way } => self.set_cut(*a, *b, *one_way, false),
             Action::Partition { groups } => self.partition(groups),
             Action::Heal => return self.heal(),
             Action::HoldLink { a, b, one_way } => self.hold_link(*a, *b, *one_way),

@@ -96,8 +96,8 @@ impl fmt::Display for Condition {
                 at_most.map_or(Ok(()), |most| write!(f, ", at most {most}"))?;
                 write!(f, " {}", metric.unit())
             }
-            Self::Lapse { habit: Some(property) } => write!(f, "health property {property} is violated"),
-            Self::Lapse { habit: None } => write!(f, "a health property is violated"),
+            Self::HealthViolation { property: Some(property) } => write!(f, "health property {property} is violated"),
+            Self::HealthViolation { property: None } => write!(f, "a health property is violated"),
             Self::Violation { invariant: Some(invariant) } => write!(f, "{invariant} is violated"),
             Self::Violation { invariant: None } => write!(f, "an invariant is violated"),
             Self::Converged => write!(f, "all running servers agree, and all is committed"),

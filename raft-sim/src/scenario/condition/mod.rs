@@ -24,6 +24,7 @@ use crate::scenario::expected_violation::ExpectedViolation;
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(tag = "type", rename_all = "camelCase", rename_all_fields = "camelCase")]
 #[allow(missing_docs, reason = "the fields are what the variants say")]
+#[non_exhaustive]
 pub enum Condition {
     /// A running server is leader.
     Leader {
@@ -180,9 +181,10 @@ pub enum Condition {
         invariant: Option<String>,
     },
     /// A health property has been violated. `habit` is its id, such as `C2`.
-    Lapse {
-        #[serde(skip_serializing_if = "Option::is_none")]
-        habit: Option<String>,
+    #[serde(rename = "lapse")] // The spellings of stored scenarios.
+    HealthViolation {
+        #[serde(rename = "habit", skip_serializing_if = "Option::is_none")]
+        property: Option<String>,
     },
     /// A metric's total before the current step is in a range, given in the metric's unit. It works only in a
     /// scenario's script; elsewhere nothing is measured and the condition is false.
@@ -359,12 +361,12 @@ impl Condition {
                 ExpectedViolation::Invariant(_) => Ok(()),
                 _ => Err(ExpectedViolation::unknown(name)),
             },
-            Self::Lapse { habit: Some(name) } => match ExpectedViolation::parse(name)? {
-                ExpectedViolation::Habit(_) => Ok(()),
+            Self::HealthViolation { property: Some(name) } => match ExpectedViolation::parse(name)? {
+                ExpectedViolation::Health(_) => Ok(()),
                 _ => Err(ExpectedViolation::unknown(name)),
             },
             Self::Violation { .. }
-            | Self::Lapse { .. }
+            | Self::HealthViolation { .. }
             | Self::Converged
             | Self::History { .. }
             | Self::Read { .. }

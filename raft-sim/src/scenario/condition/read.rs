@@ -129,7 +129,7 @@ impl FromJson for Condition {
                 at_least: object.optional("atLeast")?,
                 at_most: object.optional("atMost")?,
             },
-            "lapse" => Self::Lapse { habit: object.optional("habit")? },
+            "lapse" => Self::HealthViolation { property: object.optional("habit")? },
             "violation" => Self::Violation { invariant: object.optional("invariant")? },
             "converged" => Self::Converged,
             "history" => {

@@ -5,12 +5,13 @@ use crate::model::rules::RuleName;
 
 /// An injected bug: a disabled rule, or a defect in the code around the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Bug {
     /// A rule is switched off.
     Rule(RuleName),
     /// The code around a node has a bug.
     #[doc(hidden)]
-    Sabotage(InjectedBug),
+    Injected(InjectedBug),
 }
 
 impl Bug {
@@ -19,14 +20,14 @@ impl Bug {
         RuleName::ALL
             .iter()
             .map(|&rule| Self::Rule(rule))
-            .chain(InjectedBug::ALL.iter().map(|&bug| Self::Sabotage(bug)))
+            .chain(InjectedBug::ALL.iter().map(|&bug| Self::Injected(bug)))
     }
 
     /// The name in kebab case. For a disabled rule it is `no:` and the rule's name.
     pub fn name(self) -> String {
         match self {
             Self::Rule(rule) => format!("no:{}", rule.name()),
-            Self::Sabotage(bug) => bug.name().into(),
+            Self::Injected(bug) => bug.name().into(),
         }
     }
 
@@ -39,7 +40,7 @@ impl Bug {
     pub fn trial(self, chaos: Chaos) -> Trial {
         match self {
             Self::Rule(rule) => Trial::of(chaos, &[rule]),
-            Self::Sabotage(bug) => Trial::with_injected_bug(chaos, bug),
+            Self::Injected(bug) => Trial::with_injected_bug(chaos, bug),
         }
     }
 

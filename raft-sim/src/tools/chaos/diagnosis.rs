@@ -95,7 +95,7 @@ pub(super) fn diagnose(findings: &[Finding], off: &[RuleName]) -> Option<(Findin
             | TrialError::Forgotten { .. }
             | TrialError::Undead { .. }
             | TrialError::Unexplained { .. } => Severity::Harm,
-            TrialError::Confused(_) => Severity::Violation,
+            TrialError::Audit(_) => Severity::Violation,
             problem if problem.liveness().is_some() && first.is_some() && known.is_empty() => Severity::Harm,
             _ => Severity::Progress,
         };
@@ -135,7 +135,7 @@ impl Finding {
 fn allows(rule: RuleName, found: &Finding) -> Option<bool> {
     let problem = &found.problem;
     let is_violation_of =
-        |property: HealthProperty| matches!(problem, TrialError::Lapse(violation) if violation.habit == property);
+        |property: HealthProperty| matches!(problem, TrialError::Health(violation) if violation.property == property);
     let violates =
         |invariant: Invariant| matches!(problem, TrialError::Violation(found) if found.invariant == invariant);
     let is_not_linearizable = matches!(problem, TrialError::Unexplained { level: Level::Linearizable, .. });

@@ -16,6 +16,7 @@ use crate::world::raft::health_monitor::{HealthMonitor, HealthViolation};
 
 /// A directed test: one kind of fault, aimed at one health property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum DirectedTest {
     /// All servers start at the same moment, on a network that is equally fast everywhere.
     ColdStart,
@@ -96,9 +97,9 @@ struct Harness {
 }
 
 impl Harness {
-    fn new(drill: DirectedTest, seed: u64, rules: Rules) -> Self {
+    fn new(test: DirectedTest, seed: u64, rules: Rules) -> Self {
         let mut stream = Stream::new(seed, CONCERN + 1);
-        let cluster = rules.off().fold(drill.cluster(seed, &mut stream), ClusterConfig::without);
+        let cluster = rules.off().fold(test.cluster(seed, &mut stream), ClusterConfig::without);
         let world = World::new(&Scenario::of_cluster(cluster)).expect("every directed test has a valid cluster");
         Self { health_monitor: HealthMonitor::new(&world), world, stream, now: Time(0), scratch: Vec::new() }
     }

@@ -35,8 +35,6 @@ pub struct Failure {
 /// The cluster that a list of actions runs against, and the checks to apply.
 #[derive(Clone, Debug)]
 pub(crate) struct Case {
-    /// The scenario version.
-    pub(crate) version: u32,
     pub(crate) cluster: ClusterConfig,
     /// When the phase of faults ends.
     pub(crate) end: Time,
@@ -71,8 +69,7 @@ impl Source for Listed<'_> {
 impl Case {
     /// Does these actions; what went wrong then, if anything. Actions that are refused are left out.
     pub(crate) fn fails(&self, actions: &[(Time, Action)]) -> Option<Failure> {
-        let world =
-            World::new(&Scenario { version: self.version, ..Scenario::of_cluster(self.cluster.clone()) }).ok()?;
+        let world = World::new(&Scenario::of_cluster(self.cluster.clone())).ok()?;
         let mut run = RecordedRun::new(world, self.health_properties.clone());
         if let Some(bug) = self.bug {
             run.inject_bug(bug);
@@ -174,8 +171,8 @@ impl Failure {
         } else if let TrialError::Unexplained { level, .. } = self.problem {
             last.expect = Some(Condition::History { level, holds: true });
             last.expect_off = Some(Condition::History { level, holds: false });
-        } else if let TrialError::Lapse(violation) = &self.problem {
-            let seen = Condition::Lapse { habit: Some(violation.habit.id().into()) };
+        } else if let TrialError::Health(violation) = &self.problem {
+            let seen = Condition::HealthViolation { property: Some(violation.property.id().into()) };
             last.expect = Some(Condition::Not { condition: Box::new(seen.clone()) });
             last.expect_off = Some(seen);
         } else if let Some(wanted) = self.problem.wanted() {
@@ -193,7 +190,6 @@ impl Failure {
             rule,
             breaks: rule.and_then(|_| ExpectedViolation::parse(property).ok()),
             script: lines,
-            version: self.case.version,
             ..Scenario::of_cluster(self.case.cluster.clone())
         }
     }
@@ -222,7 +218,6 @@ mod tests {
         actions.push((1_501, Action::Restart { server: 4 }));
         let actions: Vec<_> = actions.into_iter().map(|(ms, action)| (Time(ms * 1_000), action)).collect();
         let case = Case {
-            version: crate::scenario::VERSION,
             cluster: ClusterConfig { servers: 3, spares: 1, seed: Some(1), ..ClusterConfig::default() },
             end: Time(3_000_000),
             recovers: false,

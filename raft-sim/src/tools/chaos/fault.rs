@@ -4,6 +4,7 @@ use super::FaultTrigger;
 
 /// A fault or a repair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
 pub enum Fault {
     /// A server crashes.
     Crash,
@@ -26,7 +27,7 @@ pub enum Fault {
     /// One direction of a link is cut.
     CutOneWay,
     /// One link is reconnected.
-    Mend,
+    Reconnect,
     /// A clock changes its rate.
     ClockRate,
     /// A disk becomes slower or faster.
@@ -96,5 +97,5 @@ pub enum Fault {
     /// Every server loses power, and all start again at once.
     Blackout,
     /// A targeted fault, which waits for a particular protocol state.
-    Trap(FaultTrigger),
+    Targeted(FaultTrigger),
 }

@@ -115,14 +115,14 @@ impl FaultRates {
 impl FromJson for FaultRates {
     fn from_json(value: &Value) -> Result<Self, SimError> {
         let mut object = Object::new(value)?;
-        let mut dials = Self::default();
+        let mut fault_rates = Self::default();
         for kind in Self::kinds() {
             if let Some(rate) = object.optional(kind.name())? {
-                dials.set(kind, rate)?;
+                fault_rates.set(kind, rate)?;
             }
         }
         object.finish()?;
-        Ok(dials)
+        Ok(fault_rates)
     }
 }
 
@@ -174,11 +174,11 @@ const fn faults_and_repairs(kind: FaultKind) -> (&'static [Fault], &'static [Fau
 impl Chaos {
     /// The same chaos with explicit rates for some kinds of fault.
     #[must_use]
-    pub fn with_fault_rates(mut self, dials: &FaultRates) -> Self {
-        dials.prepare(&mut self.mix, &mut self.cluster);
+    pub fn with_fault_rates(mut self, fault_rates: &FaultRates) -> Self {
+        fault_rates.prepare(&mut self.mix, &mut self.cluster);
         let seed = self.cluster.seed.unwrap_or_default();
-        self.rated = dials.0.iter().filter_map(|(&kind, &rate)| RatedFault::new(kind, rate, seed)).collect();
-        self.dials = dials.clone();
+        self.rated = fault_rates.0.iter().filter_map(|(&kind, &rate)| RatedFault::new(kind, rate, seed)).collect();
+        self.fault_rates = fault_rates.clone();
         self
     }
 
@@ -201,7 +201,7 @@ impl Chaos {
         rated.is_repair_next = !is_repair_next && !repairs.is_empty();
         std::mem::swap(&mut self.stream, &mut self.rated[at].stream);
         for action in &mut actions {
-            self.dials.soften(action);
+            self.fault_rates.soften(action);
             spare_liars(action, world);
         }
         actions
@@ -209,8 +209,8 @@ impl Chaos {
 
     /// Removes the actions whose kind has an explicit rate.
     pub(super) fn without_rated_kinds(&self, mut actions: Vec<Action>, world: &World) -> Vec<Action> {
-        if !self.dials.is_empty() {
-            actions.retain_mut(|action| self.dials.allows(action, world));
+        if !self.fault_rates.is_empty() {
+            actions.retain_mut(|action| self.fault_rates.allows(action, world));
         }
         actions
     }
@@ -246,15 +246,15 @@ mod tests {
 
     /// Goal: rates survive a JSON round trip, and an unknown kind or an out-of-range rate is rejected with its path.
     #[test]
-    fn dials_are_read_strictly() {
+    fn fault_rates_are_read_strictly() {
         let text = r#"{"drop":50,"partition":0,"crash":60}"#;
-        let dials = FaultRates::parse(text).expect("they are known");
-        assert_eq!(serde_json::to_string(&dials).expect("numbers are JSON"), text);
+        let fault_rates = FaultRates::parse(text).expect("they are known");
+        assert_eq!(serde_json::to_string(&fault_rates).expect("numbers are JSON"), text);
         let mut turned = FaultRates::default();
         for one in ["drop=50", "crash=60", "partition=off"] {
             turned.set_from_str(one).expect("it is known");
         }
-        assert_eq!(turned, dials);
+        assert_eq!(turned, fault_rates);
         let path = |text: &str| FaultRates::parse(text).expect_err("it is wrong").path;
         assert_eq!(path(r#"{"crash":6001}"#).as_deref(), Some("crash"));
         assert_eq!(path(r#"{"drop":1001}"#).as_deref(), Some("drop"));
@@ -272,13 +272,13 @@ mod tests {
     /// Goal: a rate of 0 allows no fault of its kind in any style, and a positive rate produces about that many.
     /// Method: count the faults of many trials with the trials' own tally.
     #[test]
-    fn dials_say_how_often() {
+    fn fault_rates_say_how_often() {
         let count = |kind: FaultKind, rate: u32| -> (u64, u64) {
-            let mut dials = FaultRates::default();
-            dials.set(kind, rate).expect("it is in range");
+            let mut fault_rates = FaultRates::default();
+            fault_rates.set(kind, rate).expect("it is in range");
             let trials = (0..6).flat_map(|seed| Style::ALL.iter().map(move |&style| (style, seed)));
             let counts = trials.map(|(style, seed)| {
-                let chaos = Chaos::new(style, seed).with_fault_rates(&dials);
+                let chaos = Chaos::new(style, seed).with_fault_rates(&fault_rates);
                 let span = chaos.mix().span_ms;
                 let mut trial = Trial::of(chaos, &[]);
                 trial.run_faults().unwrap_or_else(|problem| panic!("{} {seed}: {problem}", style.name()));
@@ -303,10 +303,10 @@ mod tests {
     /// Goal: setting no rate changes nothing, and setting one changes only the faults of its own kind. Method: compare
     /// the generated actions without executing them.
     #[test]
-    fn dials_do_not_reshuffle() {
-        let strikes = |seed: u64, dials: &str| -> Vec<(Time, Action)> {
-            let dials = FaultRates::parse(dials).expect("they are known");
-            let mut chaos = Chaos::new(Style::Swarm, seed).with_fault_rates(&dials);
+    fn fault_rates_do_not_reshuffle() {
+        let faults = |seed: u64, fault_rates: &str| -> Vec<(Time, Action)> {
+            let fault_rates = FaultRates::parse(fault_rates).expect("they are known");
+            let mut chaos = Chaos::new(Style::Swarm, seed).with_fault_rates(&fault_rates);
             let world =
                 World::new(&crate::scenario::Scenario::of_cluster(ClusterConfig::of(5, 12))).expect("it is sound");
             let mut all = Vec::new();
@@ -323,11 +323,11 @@ mod tests {
         let without = |all: &[(Time, Action)], is: &dyn Fn(&Action) -> bool| -> Vec<(Time, Action)> {
             all.iter().filter(|(_, action)| !is(action)).cloned().collect()
         };
-        let crashes = |seed: &u64| strikes(*seed, "{}").iter().any(|(_, action)| is_crash(action));
+        let crashes = |seed: &u64| faults(*seed, "{}").iter().any(|(_, action)| is_crash(action));
         let seed = (0..100).find(crashes).expect("some seed crashes servers");
-        let plain = strikes(seed, "{}");
-        assert_eq!(strikes(seed, r#"{"crash":0}"#), without(&plain, &is_crash));
-        let (one, both) = (strikes(seed, r#"{"pause":900}"#), strikes(seed, r#"{"pause":900,"crash":0}"#));
+        let plain = faults(seed, "{}");
+        assert_eq!(faults(seed, r#"{"crash":0}"#), without(&plain, &is_crash));
+        let (one, both) = (faults(seed, r#"{"pause":900}"#), faults(seed, r#"{"pause":900,"crash":0}"#));
         assert!(one.iter().filter(|(_, action)| is_pause(action)).count() > 10);
         assert_eq!(both, without(&one, &is_crash));
     }

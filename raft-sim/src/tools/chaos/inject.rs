@@ -38,10 +38,14 @@ impl Chaos {
                 one(Action::Partition { groups: vec![others] })
             }
             Fault::Heal => one(Action::Heal),
-            Fault::Cut | Fault::CutOneWay | Fault::Mend => {
+            Fault::Cut | Fault::CutOneWay | Fault::Reconnect => {
                 let Some((a, b)) = self.pair(world) else { return Vec::new() };
                 let one_way = fault == Fault::CutOneWay;
-                one(if fault == Fault::Mend { Action::Mend { a, b, one_way } } else { Action::Cut { a, b, one_way } })
+                one(if fault == Fault::Reconnect {
+                    Action::Reconnect { a, b, one_way }
+                } else {
+                    Action::Cut { a, b, one_way }
+                })
             }
             Fault::ClockRate => {
                 let at = self.below(self.mix.clock_rates.len());

@@ -91,7 +91,7 @@ impl Draw<'_> {
     pub(super) fn swarm(&mut self) -> FaultMix {
         use Fault::{
             Bounce, ClockRate, Crash, Cut, CutOneWay, Delay, DiskLatency, Drop, Heal, Heartbeat, Hold, Isolate,
-            LateDuplicate, Latency, Loss, Mend, Partition, Pause, Release, Restart, Resume, Timeout, Write,
+            LateDuplicate, Latency, Loss, Partition, Pause, Reconnect, Release, Restart, Resume, Timeout, Write,
             WriteSomewhere,
         };
         // Each fault with its repair. A mix never has one without the other.
@@ -101,8 +101,8 @@ impl Draw<'_> {
             &[Pause, Resume],
             &[Partition, Heal],
             &[Isolate, Heal],
-            &[Cut, Mend],
-            &[CutOneWay, Mend, Heal],
+            &[Cut, Reconnect],
+            &[CutOneWay, Reconnect, Heal],
             &[ClockRate],
             &[DiskLatency],
             &[Loss],

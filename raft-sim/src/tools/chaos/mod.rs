@@ -62,12 +62,6 @@ use crate::model::rules::{RuleName, WorldRule};
 use crate::parts::server::Status;
 use crate::world::raft::World;
 
-// The names under which these items were first released. They keep working.
-#[doc(no_inline)]
-pub use self::{
-    DirectedTest as Drill, FaultRates as Dials, FaultTrigger as Trap, InjectedBug as Sabotage, TrialError as Unhealthy,
-};
-
 /// A fault generator.
 #[derive(Clone, Debug)]
 pub struct Chaos {
@@ -79,9 +73,9 @@ pub struct Chaos {
     next_time: Time,
     commands: u32,
     /// The targeted fault that is waiting for its trigger, and its deadline.
-    trap: Option<(FaultTrigger, Time)>,
+    trigger: Option<(FaultTrigger, Time)>,
     recovery: Recovery,
-    dials: FaultRates,
+    fault_rates: FaultRates,
     rated: Vec<RatedFault>,
     /// The situations reached so far, if coverage guides the run.
     seen: Option<Coverage>,
@@ -103,9 +97,9 @@ impl Chaos {
             clients,
             next_time,
             commands: 0,
-            trap: None,
+            trigger: None,
             recovery,
-            dials: FaultRates::default(),
+            fault_rates: FaultRates::default(),
             rated: Vec::new(),
             seen: None,
         }
@@ -175,19 +169,19 @@ impl Chaos {
     /// The next actions drawn from the seed.
     fn next_drawn(&mut self, world: &World) -> Vec<Action> {
         let mut actions = Vec::new();
-        if self.trap.is_none() {
+        if self.trigger.is_none() {
             let fault = self.mix.draw_fault(&mut self.stream);
             actions = self.actions(fault, world);
         }
-        if let Some((trap, deadline)) = self.trap {
-            if let Some(target) = trap.target(world).filter(|_| actions.is_empty()) {
-                self.trap = None;
-                actions = self.inject_targeted(trap, &target, world);
+        if let Some((trigger, deadline)) = self.trigger {
+            if let Some(target) = trigger.target(world).filter(|_| actions.is_empty()) {
+                self.trigger = None;
+                actions = self.inject_targeted(trigger, &target, world);
             } else if self.next_time < deadline {
                 self.next_time = self.next_time.after(targeted_faults::POLL_INTERVAL);
                 return actions;
             }
-            self.trap = None;
+            self.trigger = None;
         }
         self.next_time = self.next_time.after(self.mix.gap(&mut self.stream));
         for action in &mut actions {

@@ -72,7 +72,7 @@ impl Draw<'_> {
             (Fault::Delay, 4),
             (Fault::Heartbeat, 2),
             (Fault::CutOneWay, 2),
-            (Fault::Mend, 1),
+            (Fault::Reconnect, 1),
             (Fault::Isolate, 1),
             (Fault::Heal, 2),
         ];

@@ -57,8 +57,8 @@ impl Chaos {
                 let everybody = world.servers().iter().map(|at| at.id().0);
                 Some(crashes.chain(everybody.map(|server| Action::Restart { server })).collect())
             }
-            Fault::Trap(trap) => {
-                self.trap = Some((trap, self.next_time.after(super::targeted_faults::TRIGGER_TIMEOUT)));
+            Fault::Targeted(trigger) => {
+                self.trigger = Some((trigger, self.next_time.after(super::targeted_faults::TRIGGER_TIMEOUT)));
                 // Most targeted faults need a write to trigger them.
                 Some(vec![self.write(world, None)])
             }

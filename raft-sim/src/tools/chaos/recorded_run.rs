@@ -223,7 +223,7 @@ impl RecordedRun {
         self.scratch.clear();
         self.world.step(&mut self.scratch);
         if self.world.steps() > MAX_STEPS {
-            return Err(TrialError::Confused(format!("the run has not ended after {MAX_STEPS} steps")));
+            return Err(TrialError::Audit(format!("the run has not ended after {MAX_STEPS} steps")));
         }
         self.observe_step()
     }
@@ -241,7 +241,7 @@ impl RecordedRun {
         if let Some(found) = self.world.violations().get(0) {
             return Err(TrialError::Violation(found.violation.clone()));
         }
-        self.health_monitor.violations().first().map_or(Ok(()), |violation| Err(TrialError::Lapse(violation.clone())))
+        self.health_monitor.violations().first().map_or(Ok(()), |violation| Err(TrialError::Health(violation.clone())))
     }
 
     /// Records the problems of the latest step, and fails if one is harm.
@@ -255,7 +255,7 @@ impl RecordedRun {
         // Where the first step with violations has harm, that harm is the whole result.
         let first = first.filter(|_| harm.is_none());
         let new_health_violations =
-            health_violations[tolerated.health_violations..].iter().cloned().map(TrialError::Lapse);
+            health_violations[tolerated.health_violations..].iter().cloned().map(TrialError::Health);
         tolerated.findings.extend(first.into_iter().chain(new_health_violations).map(|problem| self.finding(problem)));
         (tolerated.violations, tolerated.health_violations) = (listed.len(), health_violations.len());
         harm.map_or(Ok(()), |&found| Err(TrialError::Violation(found.clone())))

@@ -171,7 +171,7 @@ impl RecordedRun {
             return Err(TrialError::Unresolved);
         }
         self.check_write_outcomes()?;
-        self.world().audit().map_err(TrialError::Confused)
+        self.world().audit().map_err(TrialError::Audit)
     }
 
     fn black_out(&mut self, time: Time) -> Result<(), TrialError> {

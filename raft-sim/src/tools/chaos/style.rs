@@ -10,6 +10,7 @@ use crate::model::config::ClusterConfig;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
 pub enum Style {
     /// Anything: each fault is in the mix of about half the seeds.
     Swarm,

@@ -18,7 +18,7 @@ impl Draw<'_> {
             &[Fault::Tear, Fault::Restart][..],
             &[Fault::Lie, Fault::Truth],
             &[Fault::HoldLink, Fault::ReleaseLink],
-            &[Fault::Flap, Fault::Mend],
+            &[Fault::Flap, Fault::Reconnect],
             &[Fault::SlowApply],
             &[Fault::Doubling],
             &[Fault::Burst],
@@ -29,9 +29,9 @@ impl Draw<'_> {
             let clocks = group.contains(&Fault::ClockJump) && trusts_clocks;
             mix.weights.extend(group.iter().map(|&fault| (fault, weight)).filter(|_| weight > 0 && !clocks));
         }
-        for &trap in FaultTrigger::ALL {
+        for &trigger in FaultTrigger::ALL {
             let weight = self.one_of(&[0, 0, 0, 0, 1, 2]);
-            mix.weights.extend((weight > 0).then_some((Fault::Trap(trap), weight)));
+            mix.weights.extend((weight > 0).then_some((Fault::Targeted(trigger), weight)));
         }
         if let Some(drift) = cluster.options.lease_drift_permille {
             // Clocks that differ, but not by more than the leases allow for.
@@ -78,12 +78,12 @@ impl Draw<'_> {
         ];
         let some = self.0.between(1, 4);
         for _ in 0..some {
-            let trap = self.one_of(FaultTrigger::ALL);
-            mix.weights.push((Fault::Trap(trap), self.one_of(&[2, 4, 8])));
+            let trigger = self.one_of(FaultTrigger::ALL);
+            mix.weights.push((Fault::Targeted(trigger), self.one_of(&[2, 4, 8])));
             // A held message must be released by a targeted fault, not earlier at random.
-            if trap == FaultTrigger::Acknowledged {
+            if trigger == FaultTrigger::Acknowledged {
                 mix.weights.retain(|(fault, _)| *fault != Fault::Release);
-                mix.weights.push((Fault::Trap(FaultTrigger::Revived), 6));
+                mix.weights.push((Fault::Targeted(FaultTrigger::Revived), 6));
             }
         }
         if cluster.spares > 0 || self.0.happens(200) {

@@ -14,6 +14,7 @@ use crate::world::raft::World;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
+#[non_exhaustive]
 pub enum FaultKind {
     /// A message is lost, at random or by an action.
     Drop,
@@ -115,7 +116,7 @@ pub(super) struct Tally {
     /// How often each kind of fault occurred before all was healed.
     pub(super) faults: BTreeMap<FaultKind, u32>,
     /// Number of faults caused by actions rather than by chance.
-    pub(super) harms: u32,
+    pub(super) injected_faults: u32,
     /// Whether all is healed.
     pub(super) is_over: bool,
     /// How often a leader stayed stable while other servers were unreachable.
@@ -133,8 +134,8 @@ impl Tally {
             self.count(kind);
         }
         // What becomes of a message shows in the events.
-        let harms = kind.is_some() || matches!(action, Action::Drop { .. } | Action::Duplicate { .. });
-        self.harms += u32::from(harms && !self.is_over);
+        let is_fault = kind.is_some() || matches!(action, Action::Drop { .. } | Action::Duplicate { .. });
+        self.injected_faults += u32::from(is_fault && !self.is_over);
     }
 
     pub(super) fn count_events(&mut self, events: &[Event]) {

@@ -15,6 +15,7 @@ pub(super) const TRIGGER_TIMEOUT: Time = Time(150_000);
 
 /// The trigger of a targeted fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
 pub enum FaultTrigger {
     /// A leader has committed an entry, and no other server knows it yet.
     Committed,
@@ -150,7 +151,7 @@ impl FaultTrigger {
 
 impl Chaos {
     /// The actions of a targeted fault whose trigger has fired.
-    pub(super) fn inject_targeted(&mut self, trap: FaultTrigger, target: &Target, world: &World) -> Vec<Action> {
+    pub(super) fn inject_targeted(&mut self, trigger: FaultTrigger, target: &Target, world: &World) -> Vec<Action> {
         let server = target.server;
         let others: Vec<_> = world.servers().iter().map(|at| at.id().0).filter(|&id| id != server).collect();
         let partner = others.get(self.below(others.len().max(1))).copied();
@@ -180,7 +181,7 @@ impl Chaos {
             (6, _) => vec![alone.clone()].into_iter().chain(campaign).collect(),
             _ => vec![with_partner].into_iter().chain(campaign).collect(),
         };
-        match trap {
+        match trigger {
             // Write at another server before reading from the partitioned one.
             FaultTrigger::TwoLeaders | FaultTrigger::Reading | FaultTrigger::Transferring => {
                 let write = self.write(world, None);
@@ -204,7 +205,7 @@ impl Chaos {
                 let leads = |node: &Node| node.id().0 == receiver && node.role().is_leader();
                 actions = if world.nodes().any(leads) {
                     let message = MessageSelector::Id(id);
-                    vec![Action::Mend { a: server, b: receiver, one_way: true }, Action::Release { message }]
+                    vec![Action::Reconnect { a: server, b: receiver, one_way: true }, Action::Release { message }]
                 } else {
                     // Make the receiver leader again, without the sender's knowledge.
                     vec![alone, Action::TransferLeadership { server: None, target: receiver }]

@@ -10,12 +10,9 @@ use crate::base::time::Time;
 use crate::check::health::HealthProperty;
 use crate::model::action::Action;
 use crate::model::rules::RuleName;
+use crate::scenario::Scenario;
 use crate::scenario::script::{ScriptStep, Text};
-use crate::scenario::{Scenario, VERSION};
 use crate::world::raft::World;
-
-/// The oldest scenario version that a released sweep has used.
-const OLDEST_VERSION: u32 = 2;
 
 /// A chaos trial: one cluster under random faults, followed by recovery.
 pub struct Trial {
@@ -25,8 +22,6 @@ pub struct Trial {
     bug: Option<InjectedBug>,
     without: Vec<RuleName>,
     is_diagnosed: bool,
-    /// The scenario version, which selects the behaviour of the servers.
-    version: u32,
 }
 
 impl Trial {
@@ -47,37 +42,12 @@ impl Trial {
 
     /// The trial for this chaos, with some rules switched off.
     pub fn of(chaos: Chaos, rules: &[RuleName]) -> Self {
-        Self::of_version(VERSION, chaos, rules)
-    }
-
-    /// The same with the servers of version 2 scenarios, for a seed that was noted with those.
-    pub fn of_version_2(chaos: Chaos, rules: &[RuleName]) -> Self {
-        Self::of_version(2, chaos, rules)
-    }
-
-    /// The same with the servers of version 3 scenarios.
-    pub fn of_version_3(chaos: Chaos, rules: &[RuleName]) -> Self {
-        Self::of_version(3, chaos, rules)
-    }
-
-    /// The same with the servers of version 4 scenarios.
-    pub fn of_version_4(chaos: Chaos, rules: &[RuleName]) -> Self {
-        Self::of_version(4, chaos, rules)
-    }
-
-    /// The same with the servers of each scenario version, newest first. A seed may come from a sweep of an earlier
-    /// release, and fail only with the servers of that release.
-    pub fn of_each_version(chaos: &Chaos, rules: &[RuleName]) -> impl Iterator<Item = Self> {
-        (OLDEST_VERSION..=VERSION).rev().map(|version| Self::of_version(version, chaos.clone(), rules))
-    }
-
-    fn of_version(version: u32, chaos: Chaos, rules: &[RuleName]) -> Self {
         let health_properties = chaos.health_properties();
         let chaos = chaos.without(rules);
-        let scenario = Scenario { version, ..Scenario::of_cluster(chaos.cluster().clone()) };
+        let scenario = Scenario::of_cluster(chaos.cluster().clone());
         let world = World::new(&scenario).expect("every mix draws a valid cluster");
         let run = RecordedRun::new(world, health_properties.clone());
-        Self { run, chaos, health_properties, bug: None, without: rules.to_vec(), is_diagnosed: false, version }
+        Self { run, chaos, health_properties, bug: None, without: rules.to_vec(), is_diagnosed: false }
     }
 
     /// The same trial, but [`Self::failure`] goes on after a violation until harm follows or the trial ends. It returns the
@@ -114,7 +84,7 @@ impl Trial {
 
     /// Number of faults caused by actions rather than by chance.
     pub const fn injected_faults(&self) -> u32 {
-        self.run.tally().harms
+        self.run.tally().injected_faults
     }
 
     /// Starts recording coverage.
@@ -158,7 +128,6 @@ impl Trial {
             id: format!("seed-{}", self.world().seed()),
             title: Text { en: format!("Seed {}", self.world().seed()), zh: None },
             script: self.actions().iter().map(line).collect(),
-            version: self.version,
             ..Scenario::of_cluster(self.chaos.cluster().clone())
         }
     }
@@ -175,16 +144,7 @@ impl Trial {
         let (cluster, recovery, health_properties) =
             (self.chaos.cluster().clone(), self.chaos.recovery().clone(), self.health_properties.clone());
         let diagnosed_without = self.is_diagnosed.then(|| self.without.clone());
-        let case = Case {
-            version: self.version,
-            cluster,
-            end,
-            recovers: true,
-            recovery,
-            health_properties,
-            bug: self.bug,
-            diagnosed_without,
-        };
+        let case = Case { cluster, end, recovers: true, recovery, health_properties, bug: self.bug, diagnosed_without };
         case.run(&mut self.run, &mut self.chaos)
     }
 

@@ -10,6 +10,7 @@ use crate::world::raft::health_monitor::HealthViolation;
 
 /// Why a trial failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum TrialError {
     /// An invariant was violated.
     Violation(Violation),
@@ -40,7 +41,7 @@ pub enum TrialError {
     /// A client was not answered in time.
     Unresolved,
     /// A health property was violated.
-    Lapse(HealthViolation),
+    Health(HealthViolation),
     /// The client history is inconsistent.
     Unexplained {
         /// At which level.
@@ -56,7 +57,7 @@ pub enum TrialError {
         term: u64,
     },
     /// The checker's copies of the servers' state differ from the servers, or the run does not end.
-    Confused(String),
+    Audit(String),
 }
 
 impl TrialError {
@@ -66,9 +67,9 @@ impl TrialError {
     pub const fn property(&self) -> &'static str {
         match self {
             Self::Violation(violation) => violation.invariant.id(),
-            Self::Lapse(violation) => violation.habit.id(),
+            Self::Health(violation) => violation.property.id(),
             Self::Unexplained { level, .. } => level.name(),
-            Self::Confused(_) => "audit",
+            Self::Audit(_) => "audit",
             _ => match self.liveness() {
                 Some(liveness) => liveness.id(),
                 None => "",
@@ -94,7 +95,7 @@ impl TrialError {
             Self::NoProgress | Self::Unresolved => Some(Liveness::ProposalsResolved),
             Self::Unsettled => Some(Liveness::ReconfigurationEnds),
             Self::Deposed { .. } => Some(Liveness::LeaderStays),
-            Self::Violation(_) | Self::Lapse(_) | Self::Unexplained { .. } | Self::Confused(_) => None,
+            Self::Violation(_) | Self::Health(_) | Self::Unexplained { .. } | Self::Audit(_) => None,
         }
     }
 }
@@ -116,13 +117,13 @@ impl fmt::Display for TrialError {
             }
             Self::Unresolved => f.write_str("a request has not ended ten election timeouts after its client's timeout"),
             Self::Unexplained { level, words } => write!(f, "what clients saw is not {}: {words}", level.name()),
-            Self::Lapse(HealthViolation { habit: property, fact, .. }) => {
+            Self::Health(HealthViolation { property, fact, .. }) => {
                 write!(f, "{} ({}): {fact}", property.name(), property.id())
             }
             Self::Deposed { leader, term } => {
                 write!(f, "S{leader}, leader of term {term}, does not stay although a majority can reach it")
             }
-            Self::Confused(problem) => f.write_str(problem),
+            Self::Audit(problem) => f.write_str(problem),
         }
     }
 }

@@ -71,6 +71,7 @@ pub struct ExplorerConfig {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(untagged)]
+#[non_exhaustive]
 pub enum SetupStep {
     /// An action: a timeout, heartbeat, delivery, drop, duplicate, proposal, read, crash, restart, snapshot, membership
     /// change or leadership transfer.

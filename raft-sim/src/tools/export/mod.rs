@@ -28,6 +28,7 @@ pub use shiviz::SHIVIZ_REGEX;
 
 /// A format that a run can be exported in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
 pub enum Format {
     /// Every event, and the recording that reproduces them, as JSON; see [`Trace`].
     TraceJson,
@@ -102,6 +103,7 @@ impl Default for ExportOptions {
 
 /// Why a run was not exported. Part of it may have been written.
 #[derive(Debug)]
+#[non_exhaustive]
 pub enum ExportError {
     /// The format cannot represent the run.
     Refused(SimError),

@@ -157,7 +157,7 @@ impl Script<'_> {
                 continue;
             }
             let server = id(at);
-            self.when(QUIET, Action::Mend { a: leader, b: server, one_way: false });
+            self.when(QUIET, Action::Reconnect { a: leader, b: server, one_way: false });
             self.act(Action::Heartbeat { server: leader });
             let has_entries = Condition::Log { server, terms: self.logs[at][..length].to_vec() };
             self.when(has_entries, Action::Cut { a: leader, b: server, one_way: true });

@@ -120,7 +120,7 @@ fn fewer_servers(cluster: &mut ClusterConfig, actions: &mut Actions) -> bool {
             *server != Some(gone)
         }
         Action::Cut { a, b, .. }
-        | Action::Mend { a, b, .. }
+        | Action::Reconnect { a, b, .. }
         | Action::HoldLink { a, b, .. }
         | Action::ReleaseLink { a, b, .. }
         | Action::Flap { a, b, .. } => *a != gone && *b != gone,

@@ -43,7 +43,7 @@ pub struct SweepConfig {
     /// The rules that are switched off.
     pub without: Vec<RuleName>,
     /// Explicit fault rates.
-    pub dials: FaultRates,
+    pub fault_rates: FaultRates,
     /// The shard to run.
     pub shard: Shard,
     /// How many runs may be tried to shrink a failure. 0 disables shrinking.
@@ -63,7 +63,7 @@ impl Default for SweepConfig {
             seeds: 0..0,
             styles,
             without: Vec::new(),
-            dials: FaultRates::default(),
+            fault_rates: FaultRates::default(),
             shard,
             shrink_runs: 0,
             outsiders: false,
@@ -109,9 +109,9 @@ pub struct SweepResult {
     /// The style of chaos.
     pub style: Style,
     /// The explicit fault rates.
-    #[serde(skip_serializing_if = "FaultRates::is_empty")]
+    #[serde(rename = "dials", skip_serializing_if = "FaultRates::is_empty")]
     #[cfg_attr(feature = "ts", tsify(optional, type = "Partial<Record<Exclude<FaultKind, 'reorder'>, number>>"))]
-    pub dials: FaultRates,
+    pub fault_rates: FaultRates,
     /// Whether coverage guided the faults.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "ts", tsify(optional))]
@@ -132,7 +132,8 @@ pub struct SweepResult {
     /// Number of actions that were applied to the cluster.
     pub actions: u64,
     /// Number of faults caused by actions rather than by chance.
-    pub harms: u32,
+    #[serde(rename = "harms")]
+    pub injected_faults: u32,
     /// How often each kind of fault occurred before all was healed.
     #[cfg_attr(feature = "ts", tsify(type = "Partial<Record<FaultKind, number>>"))]
     pub faults: BTreeMap<FaultKind, u32>,
@@ -189,7 +190,7 @@ impl SweepResult {
     }
 
     fn run(style: Style, seed: u64, config: &SweepConfig, is_diagnosed: bool) -> (Self, Option<Diagnosis>) {
-        let chaos = Chaos::new(style, seed).with_fault_rates(&config.dials).guided(config.guided);
+        let chaos = Chaos::new(style, seed).with_fault_rates(&config.fault_rates).guided(config.guided);
         let chaos = if config.outsiders { chaos.with_permanent_outsiders() } else { chaos };
         let trial = Trial::of(chaos, &config.without);
         let mut trial = if is_diagnosed { trial.diagnosed() } else { trial };
@@ -213,14 +214,14 @@ impl SweepResult {
         let result = Self {
             seed,
             style,
-            dials: config.dials.clone(),
+            fault_rates: config.fault_rates.clone(),
             guided: config.guided,
             outcome,
             property: problem.as_ref().map(TrialError::property),
             problem: problem.as_ref().map(ToString::to_string),
             servers: world.config().total() as u64,
             actions: trial.actions().len() as u64,
-            harms: trial.injected_faults(),
+            injected_faults: trial.injected_faults(),
             faults: trial.faults().clone(),
             elections: trial.elections(),
             situations: trial.coverage().map(|coverage| coverage.situations().count() as u64),

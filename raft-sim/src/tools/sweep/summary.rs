@@ -26,7 +26,8 @@ pub struct SweepSummary {
     /// Trials in which a consistency checker ran out of budget.
     pub undecided: u64,
     /// Number of faults caused by actions rather than by chance.
-    pub harms: u64,
+    #[serde(rename = "harms")]
+    pub injected_faults: u64,
     /// In how many trials each kind of fault occurred.
     pub trials_with: BTreeMap<FaultKind, u64>,
     /// The protocol situations that the trials reached, if counted. JSON has only their number.
@@ -47,7 +48,7 @@ impl SweepSummary {
         self.leaderless += u64::from(result.property == Some(Liveness::OneLeader.id()));
         self.stayed += u64::from(result.stayed);
         self.undecided += u64::from(result.undecided);
-        self.harms += u64::from(result.harms);
+        self.injected_faults += u64::from(result.injected_faults);
         for &kind in result.faults.keys() {
             *self.trials_with.entry(kind).or_default() += 1;
         }
@@ -77,8 +78,12 @@ fn count<S: Serializer>(situations: &Option<Coverage>, serializer: S) -> Result<
 
 impl fmt::Display for SweepSummary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { trials, harms, events, sim_seconds, .. } = self;
-        write!(f, "{} failed; {harms} faults, {events} events, {sim_seconds} simulated seconds", self.failures())?;
+        let Self { trials, injected_faults, events, sim_seconds, .. } = self;
+        write!(
+            f,
+            "{} failed; {injected_faults} faults, {events} events, {sim_seconds} simulated seconds",
+            self.failures()
+        )?;
         if let Some((kind, rare)) = self.rarest().filter(|_| *trials > 0) {
             write!(f, "; the rarest kind of fault, {kind:?}, in {rare}")?;
         }

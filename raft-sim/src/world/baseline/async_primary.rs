@@ -24,7 +24,7 @@ pub(super) struct AsyncPrimary {
     /// On disk.
     values: Arc<Values>,
     /// The latest epoch that it knows of, and its primary; on disk.
-    reign: Epoch,
+    epoch: Epoch,
     /// The last round of that epoch that it sent or received; on disk.
     round: u64,
     /// When the primary sends its next round, or when a backup times out.
@@ -33,9 +33,9 @@ pub(super) struct AsyncPrimary {
 
 impl AsyncPrimary {
     pub(super) fn new(id: NodeId, servers: u64, failover: Option<Time>, copy_every: Time) -> Self {
-        let reign = Epoch { epoch: 1, primary: NodeId(1) };
+        let epoch = Epoch { number: 1, primary: NodeId(1) };
         let values = Arc::new(Values::new());
-        let mut node = Self { id, servers, failover, copy_every, values, reign, round: 0, due: Time(0) };
+        let mut node = Self { id, servers, failover, copy_every, values, epoch, round: 0, due: Time(0) };
         node.restart(Time(0));
         node
     }
@@ -66,23 +66,23 @@ impl AsyncPrimary {
             Some(value) => values.insert(key.clone(), value.clone()),
             None => values.remove(&key),
         };
-        effects.happenings.push(NodeEvent::Keeps { key, value, version: None });
+        effects.events.push(NodeEvent::Keeps { key, value, version: None });
     }
 
     pub(super) fn receive(&mut self, body: Body, now: Time, effects: &mut Effects) {
-        let Body::Mirror { reign, round, values } = body else { return };
-        if (reign, round) <= (self.reign, self.round) {
+        let Body::Mirror { epoch, round, values } = body else { return };
+        if (epoch, round) <= (self.epoch, self.round) {
             return;
         }
         if self.is_primary() {
             let differs = |(key, value): &(&Arc<str>, &Arc<str>)| values.get(*key) != Some(value);
             let lost = self.values.iter().filter(differs).count() as u32;
-            effects.happenings.push(NodeEvent::SteppedDown { reign, lost });
+            effects.events.push(NodeEvent::SteppedDown { epoch, lost });
         }
         if self.values != values {
-            effects.happenings.push(NodeEvent::Mirrored { reign, round });
+            effects.events.push(NodeEvent::Mirrored { epoch, round });
         }
-        (self.reign, self.round, self.values) = (reign, round, values);
+        (self.epoch, self.round, self.values) = (epoch, round, values);
         self.restart(now);
     }
 
@@ -103,9 +103,9 @@ impl AsyncPrimary {
 
     /// Becomes primary with its current data, without consulting any other server.
     pub(super) fn promote(&mut self, now: Time, effects: &mut Effects) {
-        self.reign = Epoch { epoch: self.reign.epoch + 1, primary: self.id };
+        self.epoch = Epoch { number: self.epoch.number + 1, primary: self.id };
         self.round = 0;
-        effects.happenings.push(NodeEvent::TookOver { reign: self.reign });
+        effects.events.push(NodeEvent::TookOver { epoch: self.epoch });
         self.copy(now, effects);
     }
 
@@ -118,8 +118,8 @@ impl AsyncPrimary {
         };
     }
 
-    pub(super) const fn reign(&self) -> Epoch {
-        self.reign
+    pub(super) const fn epoch(&self) -> Epoch {
+        self.epoch
     }
 
     pub(super) const fn values(&self) -> &Arc<Values> {
@@ -127,21 +127,21 @@ impl AsyncPrimary {
     }
 
     fn is_primary(&self) -> bool {
-        self.reign.primary == self.id
+        self.epoch.primary == self.id
     }
 
     /// Starts the next round: sends the whole state to every backup.
     pub(super) fn copy(&mut self, now: Time, effects: &mut Effects) {
         self.round += 1;
-        let (reign, round, id) = (self.reign, self.round, self.id);
+        let (epoch, round, id) = (self.epoch, self.round, self.id);
         for peer in (1..=self.servers).map(NodeId).filter(|&peer| peer != id) {
-            effects.messages.push((peer, Body::Mirror { reign, round, values: self.values.clone() }));
+            effects.messages.push((peer, Body::Mirror { epoch, round, values: self.values.clone() }));
         }
         self.due = now.after(self.copy_every);
     }
 
     /// Its position among the backups, from 1. It staggers their failover timeouts.
     fn rank(&self) -> u64 {
-        self.id.0 - u64::from(self.reign.primary < self.id)
+        self.id.0 - u64::from(self.epoch.primary < self.id)
     }
 }

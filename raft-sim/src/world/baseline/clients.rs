@@ -53,7 +53,7 @@ impl Service for BaselineWorld {
         if let Some(why) = refusal {
             self.event(Some(server), self.trigger, BaselineEventKind::Refused(why));
             let known = self.server(server).epoch().filter(|_| self.is_listening(server));
-            let leader = known.map(|reign| reign.primary);
+            let leader = known.map(|epoch| epoch.primary);
             requests::reply(self, operation, number, Reply::Refused { leader });
         }
         None

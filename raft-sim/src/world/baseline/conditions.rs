@@ -18,7 +18,7 @@ pub(super) fn holds(condition: &Condition, world: &BaselineWorld) -> bool {
         Condition::Leader { server, term } => running().any(|candidate| {
             candidate.is_primary()
                 && server.is_none_or(|server| candidate.id() == NodeId(server))
-                && term.is_none_or(|term| candidate.epoch().is_some_and(|reign| reign.epoch == term))
+                && term.is_none_or(|term| candidate.epoch().is_some_and(|epoch| epoch.number == term))
         }),
         Condition::State { server, key, value } => {
             let mut found = running().filter(|candidate| candidate.id() == NodeId(*server));

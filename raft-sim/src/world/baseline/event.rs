@@ -11,6 +11,7 @@ use crate::world::baseline::node::{Body, NodeEvent, Refusal, Versioned};
 
 /// What happened.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[non_exhaustive]
 pub enum BaselineEventKind {
     /// An event inside a server.
     Happened(NodeEvent),
@@ -127,7 +128,7 @@ impl BaselineMessage {
             Body::Fetch { key, .. } => key.to_string(),
             Body::Fetched { copy: Some(Versioned { value: Some(value), .. }), .. } => value.to_string(),
             Body::Fetched { .. } => "nothing".into(),
-            Body::Mirror { reign, round, .. } => format!("epoch {}, round {round}", reign.epoch),
+            Body::Mirror { epoch, round, .. } => format!("epoch {}, round {round}", epoch.number),
         }
     }
 

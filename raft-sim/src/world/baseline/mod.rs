@@ -59,13 +59,6 @@ pub use replies::{QuorumReplies, VersionedValue};
 use tally::Freshness;
 pub use tally::{Tally, missed_writes};
 
-// The names under which these items were first released. They keep working.
-#[doc(no_inline)]
-pub use self::{
-    BaselineEnvelope as ContrastEnvelope, BaselineEventKind as ContrastKind, BaselineMessage as ContrastMessage,
-    BaselineServer as ContrastServer, BaselineWorld as ContrastWorld, Epoch as Reign, NodeEvent as Happening,
-};
-
 /// A cluster of a baseline design and its environment at one moment.
 ///
 /// Disks write at once and lose nothing, and clocks are exact, because these designs fail for other reasons.
@@ -235,14 +228,14 @@ impl BaselineWorld {
         let mut effects = Effects::default();
         call(&mut self.servers[id.0 as usize - 1].node, &mut effects);
         let mut cause = self.trigger;
-        for happening in effects.happenings {
-            if let NodeEvent::Conflict { key, lost, .. } = &happening
+        for node_event in effects.events {
+            if let NodeEvent::Conflict { key, lost, .. } = &node_event
                 && !self.lost_writes.insert((key.clone(), *lost))
             {
                 // Another server already reported this conflict.
                 continue;
             }
-            cause = Some(self.event(Some(id), self.trigger, BaselineEventKind::Happened(happening)));
+            cause = Some(self.event(Some(id), self.trigger, BaselineEventKind::Happened(node_event)));
         }
         for (request, from, reply) in effects.counted {
             self.note_reply(id, request, from, reply);
@@ -391,7 +384,7 @@ impl BaselineServer {
 
     /// The epoch and primary that it knows of; `None` in a design without a primary.
     pub const fn epoch(&self) -> Option<Epoch> {
-        self.node.reign()
+        self.node.epoch()
     }
 
     /// Whether it is not crashed and considers itself primary.

@@ -55,7 +55,7 @@ pub(super) enum Body {
     /// The reply to `Fetch`.
     Fetched { request: RequestId, copy: Option<Versioned> },
     /// The primary's whole state. The latest round of the latest epoch wins.
-    Mirror { reign: Epoch, round: u64, values: Arc<Values> },
+    Mirror { epoch: Epoch, round: u64, values: Arc<Values> },
 }
 
 /// Keys and values without versions.
@@ -86,7 +86,7 @@ pub struct Version {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Epoch {
     /// The number of the promotion, from 1.
-    pub epoch: u64,
+    pub number: u64,
     /// The server that was promoted.
     pub primary: NodeId,
 }
@@ -100,11 +100,11 @@ pub enum NodeEvent {
     /// It found two concurrent versions. The last writer wins, and the other write is lost.
     Conflict { key: Arc<str>, kept: Version, lost: Version },
     /// It copied the primary's whole state as of this epoch and round.
-    Mirrored { reign: Epoch, round: u64 },
+    Mirrored { epoch: Epoch, round: u64 },
     /// It became primary.
-    TookOver { reign: Epoch },
+    TookOver { epoch: Epoch },
     /// It learned of a later primary and stepped down. `lost` is the number of its keys whose values were overwritten.
-    SteppedDown { reign: Epoch, lost: u32 },
+    SteppedDown { epoch: Epoch, lost: u32 },
 }
 
 /// The output of a node.
@@ -112,13 +112,14 @@ pub enum NodeEvent {
 pub(super) struct Effects {
     pub(super) messages: Vec<(NodeId, Body)>,
     pub(super) answers: Vec<(RequestId, Reply)>,
-    pub(super) happenings: Vec<NodeEvent>,
+    pub(super) events: Vec<NodeEvent>,
     /// The replies that count towards a quorum, each with its sender.
     pub(super) counted: Vec<(RequestId, NodeId, Counted)>,
 }
 
 /// Why a client's request is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[non_exhaustive]
 pub enum Refusal {
     /// The server is a backup; only the primary serves requests.
     Backup,
@@ -220,10 +221,10 @@ impl Node {
     }
 
     /// Its epoch and primary: always 1 and S1 if the primary is fixed, `None` if there is no primary.
-    pub(super) const fn reign(&self) -> Option<Epoch> {
+    pub(super) const fn epoch(&self) -> Option<Epoch> {
         match self {
-            Self::WriteAll(_) => Some(Epoch { epoch: 1, primary: super::write_all::PRIMARY }),
-            Self::AsyncPrimary(node) => Some(node.reign()),
+            Self::WriteAll(_) => Some(Epoch { number: 1, primary: super::write_all::PRIMARY }),
+            Self::AsyncPrimary(node) => Some(node.epoch()),
             Self::Quorum(_) => None,
         }
     }
@@ -298,7 +299,7 @@ pub(super) fn keep_newest(store: &mut Store, key: &Arc<str>, copy: Versioned, ef
     }
     if kept.is_none_or(|kept| kept.version < copy.version) {
         let (value, version) = (copy.value.clone(), Some(copy.version));
-        effects.happenings.push(NodeEvent::Keeps { key: key.clone(), value, version });
+        effects.events.push(NodeEvent::Keeps { key: key.clone(), value, version });
         store.insert(key.clone(), copy);
     }
 }
@@ -307,6 +308,6 @@ pub(super) fn keep_newest(store: &mut Store, key: &Arc<str>, copy: Versioned, ef
 pub(super) fn note_conflict(key: &Arc<str>, a: &Versioned, b: &Versioned, effects: &mut Effects) {
     if a.conflicts_with(b) {
         let (kept, lost) = (a.version.max(b.version), a.version.min(b.version));
-        effects.happenings.push(NodeEvent::Conflict { key: key.clone(), kept, lost });
+        effects.events.push(NodeEvent::Conflict { key: key.clone(), kept, lost });
     }
 }

@@ -99,7 +99,7 @@ impl Simulation for BaselineWorld {
         self.event(None, None, BaselineEventKind::Expected(number, held));
     }
 
-    fn landmark(event: &Event<BaselineEventKind>) -> Option<Marker> {
+    fn marker(event: &Event<BaselineEventKind>) -> Option<Marker> {
         let is_one = event.kind.level() >= Level::Important || matches!(event.kind, BaselineEventKind::Expected(..));
         is_one.then(Marker::default)
     }

@@ -25,7 +25,7 @@ impl BaselineEventKind {
     /// The name of its kind, for programs.
     pub const fn name(&self) -> &'static str {
         match self {
-            Self::Happened(happening) => happening.name(),
+            Self::Happened(node_event) => node_event.name(),
             Self::Sent(_) => "sent",
             Self::Delivered(_) => "delivered",
             Self::Lost(..) => "lost",
@@ -53,7 +53,7 @@ impl BaselineWorld {
         let name = event.server().map_or_else(String::new, |server| format!("S{server}"));
         let operations = self.operations();
         let values = match &event.kind {
-            BaselineEventKind::Happened(happening) => return format!("{name} {happening}"),
+            BaselineEventKind::Happened(node_event) => return format!("{name} {node_event}"),
             BaselineEventKind::Sent(envelope) => return format!("{name} sends {envelope}"),
             BaselineEventKind::Delivered(envelope) => return format!("{name} receives {envelope}"),
             BaselineEventKind::Duplicated(envelope) => return format!("the network duplicates {envelope}"),
@@ -112,12 +112,12 @@ impl fmt::Display for NodeEvent {
                 write!(f, "finds two concurrent versions of {key}. The last writer wins ({kept}), ")?;
                 write!(f, "and the other write ({lost}) is lost")
             }
-            Self::Mirrored { reign, round } => {
-                write!(f, "copies the state of S{} (epoch {}, round {round})", reign.primary, reign.epoch)
+            Self::Mirrored { epoch, round } => {
+                write!(f, "copies the state of S{} (epoch {}, round {round})", epoch.primary, epoch.number)
             }
-            Self::TookOver { reign } => write!(f, "becomes primary in epoch {}", reign.epoch),
-            Self::SteppedDown { reign, lost } => {
-                write!(f, "steps down because S{} is primary in epoch {}", reign.primary, reign.epoch)?;
+            Self::TookOver { epoch } => write!(f, "becomes primary in epoch {}", epoch.number),
+            Self::SteppedDown { epoch, lost } => {
+                write!(f, "steps down because S{} is primary in epoch {}", epoch.primary, epoch.number)?;
                 match lost {
                     0 => Ok(()),
                     1 => f.write_str(". 1 key is overwritten"),

@@ -123,10 +123,10 @@ impl Condition {
                 let total = world.metrics().and_then(|metrics| metrics.total(*name, *server));
                 total.is_some_and(|total| total.is_within(*at_least, *at_most))
             }
-            Self::Lapse { habit: wanted } => world
+            Self::HealthViolation { property: wanted } => world
                 .health_violations()
                 .iter()
-                .any(|violation| wanted.as_ref().is_none_or(|id| violation.habit.id() == id)),
+                .any(|violation| wanted.as_ref().is_none_or(|id| violation.property.id() == id)),
             Self::Violation { invariant } => world
                 .violations()
                 .iter()

@@ -15,7 +15,7 @@ impl ExpectedViolation {
         match self {
             Self::Invariant(invariant) => world.violations().iter().any(|found| found.violation.invariant == invariant),
             Self::Liveness(property) => !holds_at_end(property, world),
-            Self::Habit(property) => world.health_violations().iter().any(|violation| violation.habit == property),
+            Self::Health(property) => world.health_violations().iter().any(|violation| violation.property == property),
             Self::Level(level) => world.history().satisfies(level) == Some(false),
             // These expectations are checked together with all others.
             Self::Expectation => {

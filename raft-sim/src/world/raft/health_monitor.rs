@@ -21,7 +21,7 @@ const FREE_STEPS: usize = 2;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HealthViolation {
     /// The violated property.
-    pub habit: HealthProperty,
+    pub property: HealthProperty,
     /// The simulated time.
     pub time: Time,
     /// What the monitor observed.
@@ -365,8 +365,10 @@ impl HealthMonitor {
 
     fn report(&mut self, property: HealthProperty, time: Time, fact: String) {
         // A violation recurs at every later check. Report only the first.
-        if self.properties.contains(&property) && !self.violations.iter().any(|violation| violation.habit == property) {
-            self.violations.push(HealthViolation { habit: property, time, fact });
+        if self.properties.contains(&property)
+            && !self.violations.iter().any(|violation| violation.property == property)
+        {
+            self.violations.push(HealthViolation { property, time, fact });
         }
     }
 }

@@ -17,6 +17,7 @@ macro_rules! injected_bugs {
         /// An injected bug in the code around a node: the driver, the disk, the state machine, the network code or the
         /// client interface.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[non_exhaustive]
         pub enum InjectedBug { $($(#[$doc])* $variant,)* }
 
         impl InjectedBug {

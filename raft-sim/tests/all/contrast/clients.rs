@@ -1,6 +1,6 @@
 //! The clients of other designs are those of Raft: the same operations, patience, loads and links.
 
-use raft_sim::contrast::{Design, missed_writes};
+use raft_sim::baseline::{Design, missed_writes};
 use raft_sim::{
     Action, Amount, BaselineWorld, ClientsConfig, ClusterConfig, Condition, LoadConfig, MessageSelector, MetricName,
     Metrics, Operation, OperationMix, Outcome, ReadName, Scenario, ScenarioRunner, Time, Timeline,

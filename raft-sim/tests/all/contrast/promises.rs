@@ -1,6 +1,6 @@
 //! What each design promises, and where it stops.
 
-use raft_sim::contrast::{Design, missed_writes};
+use raft_sim::baseline::{Design, missed_writes};
 use raft_sim::{Action, BaselineWorld, ClusterConfig, OperationId, Outcome, ReadName, Scenario, Time, Timeline};
 
 use super::register::{is_linearizable, verdict};

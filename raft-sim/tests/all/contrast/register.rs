@@ -1,6 +1,6 @@
 //! What clients saw, before the judge.
 
-use raft_sim::judge::{DEFAULT_BUDGET, History, Verdict};
+use raft_sim::consistency::{DEFAULT_BUDGET, History, Verdict};
 
 /// The judge's verdict on the operations of a run, whose numbers are their places.
 pub(crate) fn verdict<'a>(operations: impl Iterator<Item = &'a raft_sim::Operation>) -> Verdict {

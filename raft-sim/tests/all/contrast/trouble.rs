@@ -1,6 +1,6 @@
 //! Random operations under random faults, the same for every design.
 
-use raft_sim::contrast::Design;
+use raft_sim::baseline::Design;
 use raft_sim::{Action, BaselineWorld, ClusterConfig, Scenario, Time, Timeline};
 use rand_core::Rng;
 use rand_pcg::Pcg32;

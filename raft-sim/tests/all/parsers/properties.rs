@@ -2,8 +2,8 @@
 //!
 //! Each function returns whether the input was accepted.
 
+use raft_sim::consistency::{HistoryFile, Level, ReadOptions, Value, Verdict};
 use raft_sim::export::Trace;
-use raft_sim::judge::{HistoryFile, Level, ReadOptions, Value, Verdict};
 use raft_sim::logs::{Logs, MAX_ENTRIES, MAX_SERVERS, MAX_TERM};
 use raft_sim::{Action, Condition, ExplorerConfig, IncrementalParser, Recording, Scenario, strip_jsonc};
 

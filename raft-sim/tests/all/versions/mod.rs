@@ -143,7 +143,7 @@ impl Environment {
             }
             6 => self.actions.extend([
                 (start, Action::Cut { a, b, one_way: false }),
-                (start + duration, Action::Mend { a, b, one_way: false }),
+                (start + duration, Action::Reconnect { a, b, one_way: false }),
             ]),
             _ if self.actions.iter().any(|(_, action)| matches!(action, Action::Crash { .. })) => {}
             _ => self.actions.extend([

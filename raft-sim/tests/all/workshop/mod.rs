@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use raft_sim::judge::{DEFAULT_BUDGET, History, LevelVerdicts, Verdict};
+use raft_sim::consistency::{DEFAULT_BUDGET, History, LevelVerdicts, Verdict};
 use raft_sim::{Explorer, ExplorerConfig};
 use serde_json::{Map, Value, json};
 

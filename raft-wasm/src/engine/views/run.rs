@@ -86,14 +86,14 @@ pub(crate) fn expectations(world: &World) -> Vec<ExpectationView> {
             results.get(results.partition_point(|result| result.line < number)).filter(|result| result.line == number);
         let expected = world.script().claim(line, result, world.rules());
         let (text, condition) = match (expected, result.and_then(|result| result.problem.as_ref())) {
-            (_, Some(problem)) => (problem.clone(), None),
+            (_, Some(problem)) => (problem.to_string(), None),
             (Some(expected), None) => (expected.to_string(), Some(expected.clone())),
             (None, None) => return None,
         };
         Some(ExpectationView {
             text,
             condition,
-            failure: result.and_then(|result| result.problem.as_deref()).map(EngineFailure::of_message),
+            failure: result.and_then(|result| result.problem.as_ref()).map(EngineFailure::of),
             result: result.map_or("pending", |result| if result.held { "held" } else { "failed" }),
             step: result.map(|result| result.step),
         })

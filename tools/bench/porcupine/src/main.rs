@@ -1,4 +1,4 @@
-//! The peer of `raft-sim/examples/judge_speed.rs`: checks one of its `history-jsonl` files with porcupine-rs.
+//! The peer of `raft-sim/examples/checker_speed.rs`: checks one of its `history-jsonl` files with porcupine-rs.
 //!
 //! Prints `Ok`, `Illegal` or `Unknown`, and the milliseconds that the check took without reading the file.
 

@@ -9,7 +9,7 @@ import { type DebugModules, debugModules } from './debug-module.js';
 import { callOf, type HandlerCall, parseCalls } from './handler-calls.js';
 
 /** The exports of raft-wasm/src/engine/debug/mod.rs, and the globals of instrument.rs and refresh.rs in tools/xtask. */
-export interface DebugGlue extends Pick<Glue, 'Replaying'> {
+export interface DebugGlue extends Pick<Glue, 'RecordingReplayer'> {
   debugSelect(simulation: Simulation): void;
   debugBorrow(simulation: Simulation): void;
   debugMemory(): WebAssembly.Memory;
@@ -67,7 +67,7 @@ export async function replayStep(recording: string, event: Pick<EventView, 'id' 
   // The modules first: their download can be tried again, but a browser remembers a failed import until the page is reloaded.
   const modules = await debugModules();
   const replayer = await instantiate(modules.unmapped);
-  const simulation = await replay(replayer.Replaying.create(false), recording);
+  const simulation = await replay(replayer.RecordingReplayer.create(false), recording);
   simulation.seek(event.step - 1);
   replayer.debugSelect(simulation);
   const before = new Uint8Array(replayer.debugMemory().buffer).slice();

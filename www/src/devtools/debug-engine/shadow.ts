@@ -76,7 +76,7 @@ export class Shadow {
 
   #load(cluster: Cluster): void {
     this.#simulation?.free();
-    const replaying = this.#replayer.Replaying.create(false);
+    const replaying = this.#replayer.RecordingReplayer.create(false);
     replaying.append(cluster.save());
     this.#simulation = replaying.finish();
     this.#replayer.debugBorrow(this.#simulation);

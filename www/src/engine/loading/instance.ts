@@ -77,7 +77,7 @@ export class Instance extends Cursor<Simulation> {
       try {
         return await Instance.#of(glue, made, make);
       } catch (error) {
-        if (!(error instanceof RaftError && error.code === 'needsJudges')) throw error;
+        if (!(error instanceof RaftError && error.code === 'needsCheckers')) throw error;
       }
     }
     const { createGlue: createWorkshop } = await arriving(import('../../generated/workshop-glue.js'));

@@ -2,7 +2,7 @@
 // it ends.
 
 import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
-import { createGlue, type Glue, type Judging, type Sweeping } from '../../generated/workshop-glue.js';
+import { createGlue, type Glue, type HistoryChecker, type SweepRunner } from '../../generated/workshop-glue.js';
 import { decodeText } from '../formats/decode.js';
 import { instantiate } from '../loading/load.js';
 import { engineError } from '../reasons.js';
@@ -34,7 +34,7 @@ export function begin<T extends TaskName>(
 const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Clock) => Work<T> } = {
   *check(glue, { history, level, budget, initial, model, nilMatchesAny }) {
     return yield* checkLevels(
-      glue.Judging.ofHistory(yield* utf8Of(history, 'history'), level, budget, initial, model, nilMatchesAny),
+      glue.HistoryChecker.ofHistory(yield* utf8Of(history, 'history'), level, budget, initial, model, nilMatchesAny),
     );
   },
 
@@ -43,7 +43,7 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
   },
 
   *checkRun(glue, { recording, level, budget }) {
-    return yield* checkLevels(glue.Judging.ofRecording(yield* textOf(recording, 'recording'), level, budget));
+    return yield* checkLevels(glue.HistoryChecker.ofRecording(yield* textOf(recording, 'recording'), level, budget));
   },
 
   *export(glue, { recording, format }) {
@@ -55,11 +55,11 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
   },
 
   *play(glue, { scenario, maxSteps }, hasTime) {
-    const playing = glue.Playing.create(scenario);
-    while (playing.steps() < maxSteps && playing.advance(Math.min(STEPS, maxSteps - playing.steps()))) {
-      if (!hasTime()) yield { steps: playing.steps() };
+    const player = glue.ScenarioPlayer.create(scenario);
+    while (player.steps() < maxSteps && player.advance(Math.min(STEPS, maxSteps - player.steps()))) {
+      if (!hasTime()) yield { steps: player.steps() };
     }
-    return playing.report();
+    return player.report();
   },
 
   // biome-ignore lint/correctness/useYield: it takes no time.
@@ -73,8 +73,8 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
   },
 
   *sweep(glue, { seeds: [first, end], styles, without, faultRates, guided, diagnose }, hasTime) {
-    const sweeping = glue.Sweeping.create(first, end, styles, without, faultRates, guided);
-    const total = sweeping.total();
+    const runner = glue.SweepRunner.create(first, end, styles, without, faultRates, guided);
+    const total = runner.total();
     const summary: SweepSummary = { done: 0, failed: 0, faults: 0, events: 0, simMs: 0, failures: [] };
     let results: SweepResult[] = [];
     const progress = () => {
@@ -83,7 +83,7 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
       return { done: summary.done, total, failed: summary.failed, results: told };
     };
     while (summary.done < total) {
-      for (const result of diagnose ? nextDiagnosed(sweeping) : sweeping.advance(1)) {
+      for (const result of diagnose ? nextDiagnosed(runner) : runner.advance(1)) {
         add(summary, result);
         results.push(result);
       }
@@ -94,27 +94,27 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
   },
 
   *explore(glue, { config, maxStates }, hasTime) {
-    const exploring = glue.Exploring.create(config, maxStates);
-    let progress = exploring.advance(0);
+    const explorer = glue.StateExplorer.create(config, maxStates);
+    let progress = explorer.advance(0);
     yield progress;
     while (progress.verdict === undefined) {
-      progress = exploring.advance(STATES);
+      progress = explorer.advance(STATES);
       if (!hasTime()) yield progress;
     }
     yield progress;
-    return { ...progress, counterexample: exploring.counterexample() };
+    return { ...progress, counterexample: explorer.counterexample() };
   },
 
   *shrink(glue, { style, seed, without, faultRates, guided, diagnose, maxRuns }, hasTime) {
-    const shrinking = glue.Shrinking.create(style, seed, without, faultRates, guided, diagnose);
-    let progress = shrinking.advance(0);
+    const shrinker = glue.FailureShrinker.create(style, seed, without, faultRates, guided, diagnose);
+    let progress = shrinker.advance(0);
     yield progress;
     while (!progress.isOver && progress.runs < maxRuns) {
-      progress = shrinking.advance(1);
+      progress = shrinker.advance(1);
       if (!hasTime()) yield progress;
     }
     yield progress;
-    return shrinking.best();
+    return shrinker.best();
   },
 };
 
@@ -141,13 +141,13 @@ function* bytesOf(file: Blob, name: string): Generator<undefined, Uint8Array> {
 }
 
 /** A level is one slice: the search for an order cannot be paused. */
-function* checkLevels(judging: Judging): Work<'check'> {
-  for (let decided = 1; judging.advance(); decided++) yield { decided };
-  return judging.report();
+function* checkLevels(checker: HistoryChecker): Work<'check'> {
+  for (let decided = 1; checker.advance(); decided++) yield { decided };
+  return checker.report();
 }
 
-function nextDiagnosed(sweeping: Sweeping): SweepResult[] {
-  const [result, diagnosis] = sweeping.nextDiagnosed() ?? [];
+function nextDiagnosed(runner: SweepRunner): SweepResult[] {
+  const [result, diagnosis] = runner.nextDiagnosed() ?? [];
   return result ? [{ ...result, ...(diagnosis && { diagnosis }) }] : [];
 }
 

@@ -340,7 +340,7 @@ test('a scenario that checks histories gets an engine with checkers; the small o
 test('the engine that ships has no consistency checkers, and says so', { tags: ['full', 'release'] }, async () => {
   using small = await Cluster.create({ servers: 3, seed: 1 });
   const condition = { type: 'history', level: 'linearizable' } as const;
-  expect(await error(async () => small.runUntil(condition))).toMatchObject({ code: 'needsJudges' });
+  expect(await error(async () => small.runUntil(condition))).toMatchObject({ code: 'needsCheckers' });
 });
 
 test('a scenario of another design is played, and no cluster is made of it', async () => {

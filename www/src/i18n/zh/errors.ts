@@ -54,7 +54,7 @@ const CODES: Record<ErrorCode, string> & Record<string, string> = {
   invalidRecordedRun: '回放文件无效',
   invalidHistory: '客户端历史无效',
   invalidLink: '链路或网络分区无效',
-  needsJudges: '此操作需要一致性检查器，当前引擎未包含该模块',
+  needsCheckers: '此操作需要一致性检查器，当前引擎未包含该模块',
   unsupportedByDesign: '该复制方案不支持此功能',
   invalidArgument: '参数无效',
   badLink: '链接已损坏：复制时可能被截断',

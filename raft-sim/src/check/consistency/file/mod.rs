@@ -47,7 +47,7 @@ pub struct HistoryFile {
     pub(super) format: FileFormat,
     /// One for each operation, in the same order.
     pub(super) locations: Vec<Location>,
-    pub(super) warnings: Vec<String>,
+    pub(super) warnings: Vec<SimError>,
     pub(super) client_names: BTreeMap<u64, Arc<str>>,
     readings: Readings,
 }
@@ -193,7 +193,7 @@ impl HistoryFile {
     }
 
     /// What the reader skipped or assumed, one sentence each.
-    pub fn warnings(&self) -> &[String] {
+    pub fn warnings(&self) -> &[SimError] {
         &self.warnings
     }
 

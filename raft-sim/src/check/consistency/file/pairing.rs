@@ -97,7 +97,7 @@ impl Pairing {
             history,
             format,
             locations: self.locations,
-            warnings: self.warnings.into_sentences(),
+            warnings: self.warnings.into_list(),
             client_names: names.collect(),
             readings: self.evidence.into_readings(),
         })

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::super::value::Value;
+use crate::base::error::SimError;
 use crate::base::reasons;
 
 /// A warning lists at most this many names.
@@ -27,13 +28,13 @@ impl Warnings {
         }
     }
 
-    pub(super) fn into_sentences(self) -> Vec<String> {
+    pub(super) fn into_list(self) -> Vec<SimError> {
         let fields: Vec<_> = self.fields.iter().map(|name| Value::from(name.as_str()).to_string()).collect();
         let warnings = [
             self.repeated_event.map(|line| reasons::skipped_unprefixed(line + 1)),
             self.missing_value.map(|line| reasons::assumed_nil(line + 1)),
             (!fields.is_empty()).then(|| reasons::skipped_fields(fields.join(", "))),
         ];
-        warnings.into_iter().flatten().map(|warning| warning.message).collect()
+        warnings.into_iter().flatten().collect()
     }
 }

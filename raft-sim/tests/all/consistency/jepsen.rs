@@ -1,7 +1,7 @@
 //! Jepsen's formats: what is understood, what is skipped, and what is refused by name.
 
 use raft_sim::SimError;
-use raft_sim::judge::{
+use raft_sim::consistency::{
     Act, DEFAULT_BUDGET, FileFormat, Hint, History, HistoryFile, Level, Model, ReadOptions, Value, Verdict,
 };
 
@@ -313,7 +313,7 @@ fn harmless_irregularities_are_read() {
     for (text, operations, warning) in table {
         let file = parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         assert!(verdict(&file).holds() && file.history().operations.len() == operations, "{text}");
-        assert_eq!(file.warnings().join("\n"), warning, "{text}");
+        assert_eq!(Vec::from_iter(file.warnings().iter().map(ToString::to_string)).join("\n"), warning, "{text}");
         assert_eq!(History::parse(&text).as_ref(), Ok(file.history()));
     }
 }
@@ -322,7 +322,7 @@ fn harmless_irregularities_are_read() {
 fn a_report_at_the_end_of_a_log_may_repeat_events() {
     let file = parse(&format!("{LOG}Not linearizable. The prefix was:\n0\t:invoke\t:read\t3\n")).unwrap();
     assert_eq!(file.history(), parse(LOG).unwrap().history());
-    assert!(file.warnings()[0].contains("without a log prefix"));
+    assert!(file.warnings()[0].message.contains("without a log prefix"));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Histories by hand and large ones: the verdict, the witness, and who is to blame.
 
-use raft_sim::judge::{Act, DEFAULT_BUDGET, History, Level, Model, Operation, Status, Value, Verdict};
+use raft_sim::consistency::{Act, DEFAULT_BUDGET, History, Level, Model, Operation, Status, Value, Verdict};
 
 use super::agreement::Dice;
 
@@ -148,7 +148,7 @@ fn dead_ends_show_how_far_it_went_well() {
     );
     // The same for all keys together, where a client's own order is all that counts.
     let verdict =
-        Level::Sequential.judge(&history(Model::CasRegister, "0 write 1 0-1; 0 write 2 2-3; 0 read 1 4-5"), 100);
+        Level::Sequential.check(&history(Model::CasRegister, "0 write 1 0-1; 0 write 2 2-3; 0 read 1 4-5"), 100);
     let conflict = verdict.conflict().unwrap();
     assert_eq!((&conflict.prefix[..], &conflict.operations[..]), (&[0, 1][..], &[2][..]), "{}", conflict.words);
 }

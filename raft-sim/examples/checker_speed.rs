@@ -1,6 +1,6 @@
-//! How fast histories are judged, next to another checker: `cargo run --release -p raft-sim --example judge_speed -- DIR [PEER]`.
+//! How fast histories are checked, next to another checker: `cargo run --release -p raft-sim --example checker_speed -- DIR [PEER]`.
 //!
-//! Writes histories of 10,000 operations by 50 clients into DIR as JSON lines and times the judge of linearizability on each,
+//! Writes histories of 10,000 operations by 50 clients into DIR as JSON lines and times the linearizability checker on each,
 //! without reading the file. PEER is a program that reads such a file, decides the same, and prints `Ok`, `Illegal` or
 //! `Unknown`, and the milliseconds that this took. Rounds of the two alternate, until the peer gives up.
 

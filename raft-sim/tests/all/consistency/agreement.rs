@@ -1,6 +1,6 @@
 //! Random small histories, judged here and by trying every order.
 
-use raft_sim::judge::{Act, DEFAULT_BUDGET, History, Level, Model, Operation, Status, Value, Verdict};
+use raft_sim::consistency::{Act, DEFAULT_BUDGET, History, Level, Model, Operation, Status, Value, Verdict};
 
 use super::oracle::{check_witness, is_explained, of_client, real_time};
 
@@ -201,7 +201,7 @@ fn sequential_as_by_brute_force() {
     let mut violated = 0;
     for seed in 0..10_000 {
         let history = random_history(seed);
-        let verdict = Level::Sequential.judge(&history, DEFAULT_BUDGET);
+        let verdict = Level::Sequential.check(&history, DEFAULT_BUDGET);
         assert_eq!(
             verdict.holds(),
             is_explained(&history, of_client),
@@ -225,7 +225,7 @@ fn what_is_sequential_holds_in_every_session() {
         let history = random_history(seed);
         let is_sequential = is_explained(&history, of_client);
         for (level, violated) in Level::ALL[2..].iter().zip(&mut violated) {
-            let verdict = level.judge(&history, DEFAULT_BUDGET);
+            let verdict = level.check(&history, DEFAULT_BUDGET);
             assert!(verdict.holds() || !is_sequential, "seed {seed}: {level:?} {verdict:?}\n{}", history.to_jsonl());
             *violated += u32::from(!verdict.holds());
         }

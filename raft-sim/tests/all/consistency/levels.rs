@@ -1,6 +1,6 @@
 //! One history at every level of consistency.
 
-use raft_sim::judge::{DEFAULT_BUDGET, Level, LevelVerdicts, Model};
+use raft_sim::consistency::{DEFAULT_BUDGET, Level, LevelVerdicts, Model};
 
 use super::verdicts::history;
 
@@ -135,7 +135,7 @@ fn long_sessions_are_judged() {
     let whole = pieces.concat();
     for (answer, holds) in [(&whole[..], true), (&whole[..whole.len() - 6], false)] {
         let history = history(Model::KvAppend, &format!("{}; 0 read {answer} 50000-50001", appends.join("; ")));
-        assert!(Level::MonotonicWrites.judge(&history, DEFAULT_BUDGET).holds());
-        assert_eq!(Level::ReadYourWrites.judge(&history, DEFAULT_BUDGET).holds(), holds);
+        assert!(Level::MonotonicWrites.check(&history, DEFAULT_BUDGET).holds());
+        assert_eq!(Level::ReadYourWrites.check(&history, DEFAULT_BUDGET).holds(), holds);
     }
 }

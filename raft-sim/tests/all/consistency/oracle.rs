@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use raft_sim::judge::{Act, History, Model, Operation, Status, Value};
+use raft_sim::consistency::{Act, History, Model, Operation, Status, Value};
 
 /// Whether one operation must come before another.
 pub(crate) type Before = fn(&Operation, &Operation) -> bool;

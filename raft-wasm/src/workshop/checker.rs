@@ -183,8 +183,8 @@ pub fn read_history(
         format: file.format().name(),
         model: history.model.name(),
         initial: history.initial.clone(),
-        warnings: file.warnings().to_vec(),
-        warning_reasons: file.warnings().iter().map(|warning| EngineFailure::of_message(warning)).collect(),
+        warnings: file.warnings().iter().map(ToString::to_string).collect(),
+        warning_reasons: file.warnings().iter().map(EngineFailure::of).collect(),
         operations: operations.collect(),
     })
 }
@@ -210,7 +210,7 @@ enum Source {
 
 /// A check in progress, one consistency level at a time.
 #[wasm_bindgen]
-pub struct Judging {
+pub struct HistoryChecker {
     source: Source,
     /// The only level that was asked for.
     only: Option<Level>,
@@ -219,7 +219,7 @@ pub struct Judging {
 }
 
 #[wasm_bindgen]
-impl Judging {
+impl HistoryChecker {
     /// Checks a history file in any format, at one level or at all. `initial` is JSON. At most `budget` steps
     /// are spent on each level. The text comes as UTF-8: browsers encode a long one several times faster than the glue does.
     #[wasm_bindgen(js_name = ofHistory)]
@@ -275,7 +275,7 @@ impl Judging {
             keys: counts.keys,
             failed: counts.failed,
             unknown: counts.unknown,
-            warnings: file.map(|file| file.warnings().to_vec()).unwrap_or_default(),
+            warnings: file.map(|file| file.warnings().iter().map(ToString::to_string).collect()).unwrap_or_default(),
             clients,
             expected: history.expected.map(|expected| expected == Expected::Ok),
             levels: self
@@ -287,7 +287,7 @@ impl Judging {
     }
 }
 
-impl Judging {
+impl HistoryChecker {
     fn begin(source: Source, level: Option<&str>, budget: Option<f64>) -> JsResult<Self> {
         let only = level.map(Level::named).transpose().map_err(thrown)?;
         // What is no number of steps counts as none; `workshop.ts` says so before.

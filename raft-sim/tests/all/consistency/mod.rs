@@ -1,4 +1,4 @@
-//! The judges of client histories: formats, verdicts, and what convinces of them.
+//! The consistency checkers: the formats of histories, the verdicts, and their witnesses.
 
 mod agreement;
 mod formats;

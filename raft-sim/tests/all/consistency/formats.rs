@@ -1,6 +1,6 @@
 //! Files that are read, written and refused.
 
-use raft_sim::judge::{Act, History, Model, Operation, Status, Value};
+use raft_sim::consistency::{Act, History, Model, Operation, Status, Value};
 use raft_sim::{ErrorCode, limits};
 
 const HEADER: &str = r#"{"type":"history","name":"n","model":"kv","initial":null}"#;

@@ -11,7 +11,7 @@ use crate::boundary::{JsResult, thrown};
 /// A recording from [`Simulation::save`], or a scenario, that is parsed and replayed in batches, so that the page stays
 /// responsive.
 #[wasm_bindgen]
-pub struct Replaying {
+pub struct RecordingReplayer {
     stage: Stage,
 }
 
@@ -25,7 +25,7 @@ enum Stage {
 }
 
 #[wasm_bindgen]
-impl Replaying {
+impl RecordingReplayer {
     /// Starts an empty replay, which expects the JSON text of a recording or a scenario.
     pub fn create(is_scenario: bool) -> Self {
         Self { stage: Stage::Arriving { text: String::new(), is_scenario } }
