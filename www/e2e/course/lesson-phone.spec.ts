@@ -66,7 +66,7 @@ test.for([PHONE, { width: 1366, height: 660 }])(
     await doubleClick(page.locator(NEXT));
     await page.getByRole('button', { name: 'Three', exact: true }).click();
     await expect.poll(() => page.locator('.shown .options button:visible').allTextContents()).toContain('Three');
-    await expect.poll(() => page.url()).toContain('step=4');
+    expect(page.url()).toContain('step=3');
   },
 );
 

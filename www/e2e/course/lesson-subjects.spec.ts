@@ -73,12 +73,12 @@ test.for([
     .locator(view === 'ring' ? '[data-server="1"]' : '.log-cell')
     .first()
     .waitFor();
-  await expect.poll(() => page.locator('.step[aria-current="step"] > p').last().textContent()).not.toMatch(unseen);
+  await expect.poll(() => page.locator('[aria-current="step"] .step > p').textContent()).not.toMatch(unseen);
 });
 
 test('the question about the joint configuration shows the partition that it names', async () => {
   const { page, figure } = await open('joint-consensus.html#step=2');
   await page.locator('.controls > .next').click();
-  await page.getByText('has cut off S4 and S5').waitFor();
+  await page.locator('.asked', { hasText: 'has cut off S4 and S5' }).waitFor();
   await figure.locator('.island').first().waitFor();
 });

@@ -554,7 +554,7 @@ test('of 1,000 old runs none is deleted, the newest are shown first, and one can
   await dialog().getByRole('button', { name: 'Delete run' }).click();
   await dialog().getByRole('button', { name: 'Show 980 more' }).click();
   await expect.poll(() => third.textContent()).toContain('3 servers · 3 actions');
-  await dialog().getByText('1000 actions').click();
+  await dialog().getByText('1,000 actions').click();
   await expect.poll(hash).toBe(mine);
   expect(problems).toEqual([]);
 });
