@@ -23,6 +23,8 @@ const METHODS: Record<Exclude<keyof RaftConsole, keyof RaftPlayground>, true> = 
   read: true,
   crash: true,
   restart: true,
+  wipe: true,
+  force: true,
   partition: true,
   heal: true,
   snapshot: true,

@@ -140,6 +140,8 @@ record! {
         "member" => configuration.map_or(0.0, |configuration| member_bits(configuration, server.id())),
         "takingSnapshot" => f64::from(server.snapshot_begun().is_some()),
         "transferTarget" => id_or_zero(node.and_then(transfer_target)),
+        "diskLatencyMs" => server.disk_latency().1.ms(),
+        "diskLies" => f64::from(server.disk_lies()),
     }
 }
 

@@ -85,6 +85,10 @@ export interface RaftConsole {
   crash(server: ConsoleServer, options?: { loseUnsynced?: boolean }): RaftEvent[];
   /** Restarts a crashed server. */
   restart(server: ConsoleServer): RaftEvent[];
+  /** Stops a server and erases its disk. */
+  wipe(server: ConsoleServer): RaftEvent[];
+  /** Stops these servers and makes them the only voters, as `Cluster.force` does. */
+  force(servers: ConsoleServer[], options?: { atSnapshot?: boolean }): RaftEvent[];
   /** Splits the network into these groups, and one more of the other servers. It replaces an earlier partition. */
   partition(groups: ConsoleServer[][]): RaftEvent[];
   /** The Sandbox's Isolate: cuts every link of a server. `heal` reconnects it. */
@@ -254,6 +258,8 @@ export function createConsole(target: DebugTarget): RaftConsole {
     read: (key, options = {}) => act('read', (run) => run.client(CLIENT).get(asText(key), withIds<object>(options))),
     crash: (server, options) => act('crash', (run) => run.crash(id(server), options)),
     restart: (server) => act('restart', (run) => run.restart(id(server))),
+    wipe: (server) => act('wipe', (run) => run.wipe(id(server))),
+    force: (servers, options) => act('force', (run) => run.force(readServers(run, servers) as number[], options)),
     partition: (groups) =>
       act('partition', (run) =>
         run.partition((Array.isArray(groups) ? groups.map((it) => readServers(run, it)) : groups) as number[][]),

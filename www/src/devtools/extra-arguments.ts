@@ -31,6 +31,7 @@ const CHECKS = {
   timeout: refuseSecondServer,
   elect: refuseSecondServer,
   restart: refuseSecondServer,
+  wipe: refuseSecondServer,
   snapshot: refuseSecondServer,
   isolate: takes(1, (...servers) => `raft.partition([[${servers.join(', ')}]])`),
   partition: takes(1, () => 'raft.partition([[1, 2], [3, 4, 5]])'),

@@ -28,6 +28,18 @@ async function start() {
   return { cluster, raft: attach(cluster) };
 }
 
+test('a lost quorum is recovered by force', async () => {
+  const { cluster, raft } = await start();
+  raft.elect(1);
+  for (const server of ['S2', 3] as const) raft.wipe(server);
+  expect(() => raft.force(1 as never)).toThrow('Example: raft.force([1])');
+  expect(() => raft.force([1], { atSnapshot: true })).toThrow('S1 has no snapshot');
+  expect(raft.force(['leader']).map(({ kind }) => kind)).toContain('forced');
+  raft.restart(1);
+  raft.run(1_000);
+  expect(cluster.inspect(1)).toMatchObject({ role: 'leader', configuration: { voters: [1] } });
+});
+
 test('node with a server names the call that was meant, once', async () => {
   const { raft } = await start();
   for (const server of ['S2', 3] as const) expect(raft.node(server)).toBeUndefined();

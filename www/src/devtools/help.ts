@@ -40,6 +40,11 @@ const GROUPS = {
     ],
     heal: ['raft.heal()', 'Reconnect all links.'],
     restart: ['raft.restart(2)', 'Restart a crashed server from its disk.'],
+    wipe: ['raft.wipe(2)', 'Stop a server and erase its disk.'],
+    force: [
+      'raft.force([1])',
+      'Force a recovery: stop these servers, and make them the only voters. Then restart them.',
+    ],
     timeout: ['raft.timeout(1)', "Fire a server's election timer."],
     splitVote: ['raft.splitVote()', 'Stage an election that nobody wins. It needs a cluster without a working leader.'],
   },

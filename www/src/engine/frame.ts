@@ -45,6 +45,8 @@ const SERVER = [
   'member',
   'takingSnapshot',
   'transferTarget',
+  'diskLatencyMs',
+  'diskLies',
 ] as const;
 const PROGRESS = ['nextIndex', 'matchIndex', 'state', 'inflight', 'snapshotSent', 'snapshotTotal'] as const;
 const LINK = ['cut', 'held', 'flapping'] as const;
@@ -71,7 +73,8 @@ type Fields<N extends readonly string[]> = { -readonly [K in N[number]]: number 
 export type FrameHeader = Fields<typeof HEADER>;
 /**
  * `votedFor`, `leader` and `transferTarget` are 0 for none. `voters` and `votesGranted` are bit sets, in which the lowest bit
- * is server 1. See also `STATUS`, `ROLE`, `TIMER` and `MEMBER`.
+ * is server 1. `diskLatencyMs` is the longest time that a sync takes, and `diskLies` is 1 while fsync is unreliable.
+ * See also `STATUS`, `ROLE`, `TIMER` and `MEMBER`.
  */
 export type FrameServer = Fields<typeof SERVER>;
 /** `state` is 0 for none, 1 for probe, 2 for replicate and 3 for snapshot. The snapshot fields count bytes. */

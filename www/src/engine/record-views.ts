@@ -40,13 +40,16 @@ export function toMessageView(record: MessageRecord): MessageView {
 }
 
 export function toViolationView(record: ViolationRecord): ViolationView {
+  const { cause: given, ...rest } = record;
   const { invariant, name } = record;
   const facts = record.facts as [Fact, Fact];
   const [first, second] = facts;
+  const cause = given ? { cause: given as Fact } : {};
   return {
-    ...record,
+    ...rest,
+    ...cause,
     contradiction: facts,
-    text: englishViolation({ invariant, name, facts }),
+    text: englishViolation({ invariant, name, facts, ...cause }),
     facts: [englishFact(first), englishFact(second)],
   };
 }

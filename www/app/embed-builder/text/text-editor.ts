@@ -71,7 +71,8 @@ export class TextEditor {
   /** `onChange` gets the text and the cursor's position after the user has changed either. */
   constructor(host: HTMLElement, doc: string, onChange: (text: string, cursor: number) => void) {
     const complete: CompletionSource = ({ state, pos, explicit }) => {
-      const { typed, options } = suggest(state.sliceDoc(state.doc.lineAt(pos).from, pos), state.sliceDoc());
+      const line = state.sliceDoc(state.doc.lineAt(pos).from, pos);
+      const { typed, options } = suggest(line, state.sliceDoc(), document.documentElement.lang);
       return typed || explicit ? { from: pos - typed.length, options } : null;
     };
     const extensions = [

@@ -69,6 +69,25 @@ export abstract class Acting {
     return this.act({ type: 'restart', server: serverId(server) });
   }
 
+  /** Stops a server and erases its disk. It stays stopped until `restart`. This can lose committed entries. */
+  wipe(server: ServerRef): ActOutcome {
+    refuseSecondServer('wipe', arguments);
+    return this.act({ type: 'wipe', server: serverId(server) });
+  }
+
+  /**
+   * Forces a recovery: stops these servers, and rewrites their disks so that they are the only voters. Each folds its whole log
+   * into a snapshot, or with `atSnapshot` discards the entries after its snapshot. They stay stopped until `restart`. This can
+   * lose committed entries, and can create a second cluster.
+   */
+  force(servers: readonly ServerRef[], options: { atSnapshot?: boolean } = {}): ActOutcome {
+    return this.act({
+      type: 'force',
+      servers: is.list((server) => serverId(server as ServerRef), is.MAX_SERVERS)(servers, 'servers'),
+      ...is.object({ atSnapshot: is.boolean })(options, 'options'),
+    });
+  }
+
   /** Suspends a server, which keeps its memory. */
   pause(server: ServerRef): ActOutcome {
     refuseSecondServer('pause', arguments);

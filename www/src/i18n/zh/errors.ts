@@ -27,7 +27,8 @@ export function chineseError({ code, message, details, reason = '', args = {} }:
   const isOfElection = reason === 'cannotWin' || reason === 'nobodyWins';
   const upgrade =
     isOfElection && args.version ? `；如果这段文本在旧版本中能运行，可加一行 "version ${args.version}"` : '';
-  const advice = hint(`"${suggestion}"`) + upgrade;
+  const side = args.comparedRule ? `（规则 ${args.comparedRule} ${args.side === 'on' ? '开启' : '关闭'}时）` : '';
+  const advice = side + hint(`"${suggestion}"`) + upgrade;
   return [...place.filter(Boolean), withServerNames(said, Object(details).names) + advice].join('：');
 }
 

@@ -34,6 +34,10 @@ const STAGE_EVENTS: readonly EventView['kind'][] = [
   'voteGranted',
   'voteDenied',
   'configurationChanged',
+  // What an operator did or was refused.
+  'wiped',
+  'forced',
+  'refused',
 ];
 const TIMERS = [null, 'election', 'heartbeat'] as const;
 /** A log is read backwards in batches of this many entries. */

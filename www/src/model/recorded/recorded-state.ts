@@ -277,5 +277,7 @@ function frameServer(server: Server, id: number, timeMs: number): FrameServer {
     member: server.member,
     takingSnapshot: Number(server.snapshotBegun !== null),
     transferTarget: server.transferBlock?.target ?? 0,
+    diskLatencyMs: server.disk.maxLatencyMs,
+    diskLies: Number(server.disk.lies),
   };
 }

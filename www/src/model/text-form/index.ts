@@ -2,20 +2,51 @@
 
 import { RaftError } from '../../engine/error.js';
 import { withServerNames } from '../../engine/failure.js';
+import type { RuleName } from '../../engine.js';
 import { type Compiled, Compiler } from './compiler/compile.js';
 import { FIRST_VERSION } from './compiler/versions.js';
-import type { Script } from './script.js';
+import { outline } from './outline.js';
+import { ruleWord } from './parser/line.js';
+import type { Script, Statement } from './script.js';
 
 export { refuseJoinedComment } from './advice/line-ends.js';
 export { parse, refuseAdditions } from './parser/parse.js';
 
 /** The scenario that a parsed text describes, and how to display it. */
 export async function compileText(script: Script): Promise<Compiled> {
+  const compiled = await compileSide(script);
+  const side = comparedSide(script);
+  // What a text claims must hold on both sides of a comparison, whichever is shown.
+  if (side && script.statements.some(isClaim))
+    await compileSide({ ...script, settings: { ...script.settings, rule: side.isOn ? 'off' : 'on' } });
+  return compiled;
+}
+
+const isClaim = ({ type }: Statement): boolean => type === 'expect' || type === 'try';
+
+/** The rule that a text compares, and its state in this run. */
+function comparedSide(script: Script): { rule: RuleName; isOn: boolean } | undefined {
+  if (script.settings.compare === undefined) return undefined;
+  const { rule, cluster } = outline(script);
+  return rule ? { rule, isOn: cluster.rules?.[rule] !== false } : undefined;
+}
+
+/** Says on which side of a comparison a claim fails. Translations use `args.comparedRule` and `args.side`. */
+function withSide(error: RaftError, script: Script): RaftError {
+  const isOfClaim = script.statements.some((one) => isClaim(one) && one.line === Object(error.details).line);
+  const compared = isOfClaim && comparedSide(script);
+  if (!compared) return error;
+  const [comparedRule, side] = [ruleWord(compared.rule), compared.isOn ? 'on' : 'off'];
+  const message = `${error.message} (with the rule ${comparedRule} ${side})`;
+  return new RaftError(error.code, message, error.details, { ...error, args: { ...error.args, comparedRule, side } });
+}
+
+async function compileSide(script: Script): Promise<Compiled> {
   const { names } = script.settings;
   try {
     return await new Compiler(script).run();
   } catch (thrown) {
-    const error = thrown instanceof RaftError ? withVersionHint(thrown, script) : thrown;
+    const error = thrown instanceof RaftError ? withSide(withVersionHint(thrown, script), script) : thrown;
     if (!names || !(error instanceof RaftError)) throw error;
     const details = { ...Object(error.details), names };
     details.word &&= withServerNames(details.word, names);

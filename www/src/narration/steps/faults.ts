@@ -1,10 +1,31 @@
-// Sentences about crashes, pauses and lost messages.
+// Sentences about wipes, forced recoveries, crashes, pauses and lost messages.
 
 import type { LossReason } from '../../engine/catalog/types.js';
 import { messageNoun, type Phrase, say } from './phrases.js';
 import type { Step } from './step.js';
 
-export const describeFault = (step: Step): Phrase | undefined => serverFault(step) ?? lostMessage(step);
+export const describeFault = (step: Step): Phrase | undefined =>
+  operatorAction(step) ?? serverFault(step) ?? lostMessage(step);
+
+function operatorAction(step: Step): Phrase | undefined {
+  const action = step.find('acted');
+  if (action?.type === 'wipe') {
+    const name = step.name(action.server);
+    return say(
+      `${name}’s disk is wiped: it loses its term, its vote and its log.`,
+      `${name} 的磁盘被清空，任期、投票记录和日志全部丢失。`,
+    );
+  }
+  if (action?.type !== 'force') return undefined;
+  const names = action.servers.map((id) => step.name(id));
+  const voters = say(
+    `${names.join(', ')} the only ${names.length === 1 ? 'voter' : 'voters'}`,
+    `投票成员只剩 ${names.join('、')}`,
+  );
+  return action.atSnapshot
+    ? say(`A forced recovery from the last snapshot makes ${voters.en}.`, `从最近的快照强制恢复，${voters.zh}。`)
+    : say(`A forced recovery makes ${voters.en}.`, `强制恢复后，${voters.zh}。`);
+}
 
 function serverFault(step: Step): Phrase | undefined {
   const { me } = step;

@@ -50,6 +50,12 @@ test.each<[string, string, SandboxLine[]]>([
     'S1 的磁盘延迟变为 20 ms。',
     [{ type: 'setDiskLatency', server: 1, ms: 20 }],
   ],
+  [
+    'S1’s disk is wiped: it loses its term, its vote and its log.',
+    'S1 的磁盘被清空，任期、投票记录和日志全部丢失。',
+    [{ type: 'wipe', server: 1 }],
+  ],
+  ['A forced recovery makes S1 the only voter.', '强制恢复后，投票成员只剩 S1。', [{ type: 'force', servers: [1] }]],
   ['S1’s fsync is now reliable.', 'S1 的 fsync 恢复可靠。', [{ type: 'setDiskLies', server: 1, on: false }]],
   [
     'S2’s message to S1 is held.',

@@ -20,7 +20,9 @@ export const TITLE = /^title(?:\s*[:：=]\s*|\s+)(.+)$/is;
 export const NOTE = new RegExp(String.raw`^\S+\s+((?:${QUOTE.source}|[^\s"“”'‘’「])+?)[:：]?\s+(\S.*)$`, 's');
 const ARROW = /\s*(<-+>|↔)\s*|\s*(?:-*>|→)\s*/g;
 const QUOTED = /^(?:["“”].*["“”]|['‘’].*['‘’]|「.*」)$/s;
-export const RULES = new Map(RULE_NAMES.map((name) => [name.replace(/[A-Z]/g, '-$&').toLowerCase(), name]));
+/** A rule as a line names it. */
+export const ruleWord = (name: RuleName): string => name.replace(/[A-Z]/g, '-$&').toLowerCase();
+export const RULES = new Map(RULE_NAMES.map((name) => [ruleWord(name), name]));
 
 /** An error in a line of the text, counted from 1. `word` is the word at fault. */
 export function inLine(line: number, failure: Failure, word?: string): RaftError {

@@ -23,6 +23,12 @@ export function readRead(line: Line): Request {
 }
 
 export function readWrite(line: Line): Request {
+  const { key, value } = readAssignment(line);
+  return withClauses({ type: 'write', key, value }, line);
+}
+
+/** `x = 1`. `isQuoted` is about the value. */
+export function readAssignment(line: Line): { key: string; value: string; isQuoted: boolean } {
   const key = takeWord(line, line.position);
   if (line.plain[key.end - 1] === ':') key.end--;
   const [sign] = /^[\s)\]}]*:?\s*=\s*/.exec(line.plain.slice(key.end)) ?? [];
@@ -33,8 +39,10 @@ export function readWrite(line: Line): Request {
   if (line.plain[from] === '#') refuseHashWord(line, { from, end: from });
   const value = takeWord(line, from);
   if (/^\s+#\d/.test(line.plain.slice(value.end))) refuseHashWord(line, value);
-  return withClauses({ type: 'write', key: textOf(line, key), value: textOf(line, value) }, line);
+  return { key: textOf(line, key), value: textOf(line, value), isQuoted: STARTS_QUOTED.test(line.plain.slice(from)) };
 }
+
+export const readClient = (line: Line): string => textOf(line, takeWord(line, line.position));
 
 export function readAppend(line: Line): Request {
   // In `append(SET 5)`, the brackets are not part of the label.
@@ -65,7 +73,7 @@ function withClauses(start: Omit<Request, 'client' | 'isLocal' | 'waits'>, line:
   const result: Request = { ...start, client, isLocal: false, waits: true };
   while (line.next) {
     if (line.accept(...DESTINATION)) result.server = line.server();
-    else if (line.accept('as')) result.client = textOf(line, takeWord(line, line.position));
+    else if (line.accept('as')) result.client = readClient(line);
     else if (line.accept('nowait')) result.waits = false;
     else if (start.type === 'read' && line.accept('local', 'locally')) result.isLocal = true;
     else throw line.unexpected(['to', 'from', 'as', 'nowait', 'local']);

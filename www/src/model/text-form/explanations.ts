@@ -1,0 +1,50 @@
+// What the editor says about a word whose example does not show its effect.
+
+/** By the label of the suggestion. */
+const EXPLANATIONS = new Map(
+  Object.entries({
+    wipe: {
+      en: 'Stops servers and erases their disks. Follow it with restart.',
+      zh: '停止节点并清空其磁盘，之后用 restart 启动。',
+    },
+    force: {
+      en: 'Forces a recovery: stops servers and makes them the only voters. Follow it with restart.',
+      zh: '强制恢复：停止这些节点，并把投票成员改为只有它们，之后用 restart 启动。',
+    },
+    'at snapshot': {
+      en: 'Discards the entries after the last snapshot, as a restore from a backup does.',
+      zh: '丢弃最近快照之后的日志条目，相当于从备份恢复。',
+    },
+    disk: {
+      en: 'Makes a disk slow (900ms), its fsync unreliable (lies), or both normal again (ok).',
+      zh: '让磁盘变慢（900ms）、让 fsync 不可靠（lies），或恢复正常（ok）。',
+    },
+    slow: {
+      en: 'Sets the latency of a link, or with -> of one direction. ok restores it.',
+      zh: '设置一条链路的延迟；用 -> 只设置一个方向，用 ok 恢复。',
+    },
+    try: {
+      en: 'Requests a membership change that must be refused.',
+      zh: '发起一次成员变更，并预期它被拒绝。',
+    },
+    'at once': {
+      en: 'Adds a voter with one entry, before it has caught up.',
+      zh: '不等新节点追上日志，直接用一个条目把它加为投票成员。',
+    },
+    expect: {
+      en: 'Checks a fact at this point, and is an error if it is false. Readers do not see it.',
+      zh: '断言此刻的状态，不成立则报错。读者看不到这一行。',
+    },
+    do: {
+      en: 'Applies one action of the JSON scenario format.',
+      zh: '执行 JSON 场景格式中的一个操作。',
+    },
+    cluster: {
+      en: 'Merges JSON settings over those of the text.',
+      zh: '用 JSON 覆盖集群的部分设置。',
+    },
+  }),
+);
+
+export const explanationOf = (label: string, language: string): string | undefined =>
+  EXPLANATIONS.get(label)?.[language.startsWith('zh') ? 'zh' : 'en'];
