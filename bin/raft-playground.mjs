@@ -17,9 +17,12 @@ const COMMANDS = {
   copy: { module: './copy.mjs', summary: 'Copy the files that a page with figures needs into your site' },
   record: { module: './record.mjs', summary: 'Print the HTML of a figure that plays without the engine' },
   compile: { module: './compile.mjs', summary: 'Print a scenario as JSON' },
-  new: { module: './new.mjs', summary: 'Start a project for your own Raft node' },
-  grade: { module: './grade.mjs', summary: 'Test your own Raft node' },
-  'go-test': { module: './go-test/command.mjs', summary: "Test an MIT 6.5840 lab by seed, and check Raft's rules" },
+  new: { module: '../course/grader/cli/new.mjs', summary: 'Start a project for your own Raft node' },
+  grade: { module: '../course/grader/cli/grade.mjs', summary: 'Test your own Raft node' },
+  'go-test': {
+    module: '../course/go-test/cli/command.mjs',
+    summary: "Test an MIT 6.5840 lab by seed, and check Raft's rules",
+  },
 };
 
 /**

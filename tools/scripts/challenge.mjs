@@ -22,12 +22,12 @@ if (names.length === 0 || (searchMs !== undefined && !(searchMs > 0))) {
   console.error('usage: npm run challenge -- ID|FILE… [--quiet] [--moves=LIST] [--rule-on] [--search=SECONDS]');
   process.exit(2);
 }
-const { checkText } = await loadTool('www/src/course/challenge/tool.ts');
+const { checkText } = await loadTool('course/challenges/tool.ts');
 for (const name of names) {
   const isFile = /\.(ya?ml|json)$/i.test(name);
   const file = isFile
     ? resolve(process.env.INIT_CWD ?? '.', name)
-    : at('content/challenges', `${name.replace(/^task-/, 'tasks/')}.yaml`);
+    : at('course/content/challenges', `${name.replace(/^task-/, 'tasks/')}.yaml`);
   /** @type {string[]} */
   let problems = [];
   try {

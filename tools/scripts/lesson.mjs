@@ -19,7 +19,7 @@ if (ids.length === 0) {
 // The plugin imports TypeScript, so Vite loads it.
 /** @type {{ module: typeof import('./build/core-places.mjs') }} */
 const { module } = await runnerImport(at('tools/scripts/build/core-places.mjs'), { logLevel: 'error' });
-const { checkLesson, traceScript } = await loadTool('www/src/course/lessons/tool.ts', [module.corePlaces]);
+const { checkLesson, traceScript } = await loadTool('course/lesson-check/tool.ts', [module.corePlaces]);
 for (const id of ids) {
   /** @type {string[]} */
   let problems = [];

@@ -7,7 +7,7 @@
 // Browser tests start after the last compiler has ended, so that they never compete for the processor.
 // The last line counts the tests, each other check as one: "412 passed, 0 failed". Only advice on a failure follows it.
 
-import { SUPPORTED, supportedGo } from '../../bin/go-test/toolchain.mjs';
+import { SUPPORTED, supportedGo } from '../../course/go-test/cli/toolchain.mjs';
 import { buildPackage } from './build/package.mjs';
 import { installPackages } from './build/packages.mjs';
 import { ensureRustComponents, requireNode, requireRust, requireUnix } from './build/prerequisites.mjs';

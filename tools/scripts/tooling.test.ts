@@ -9,8 +9,8 @@ import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
-import { SUPPORTED } from '../../bin/go-test/toolchain.mjs';
 import { quickBuildNotice } from '../../bin/quick-build.mjs';
+import { SUPPORTED } from '../../course/go-test/cli/toolchain.mjs';
 import { DwarfEngine } from './build/dwarf-engine.mjs';
 import { listFolder } from './build/folders.mjs';
 import { LateDebugEngine, PLACEHOLDER_GLUE } from './build/late-debug-engine.mjs';
@@ -172,9 +172,13 @@ test('a recording is outdated by every module of the recorder and by its own les
     return recordingPrints({ ...modules, [at(path)]: { code: 'changed' } })('figure-8');
   };
   const print = recordingPrints(modules)('figure-8');
-  for (const path of ['www/src/model/figure/story.ts', 'www/src/engine/cluster.ts', 'content/lessons/figure-8.yaml'])
+  for (const path of [
+    'www/src/scenario/presentation/story.ts',
+    'www/src/engine/cluster.ts',
+    'course/content/lessons/figure-8.yaml',
+  ])
     expect(printWithChanged(path), path).not.toBe(print);
-  expect(printWithChanged('content/lessons/stale-read.yaml')).toBe(print);
+  expect(printWithChanged('course/content/lessons/stale-read.yaml')).toBe(print);
 });
 
 test.for([

@@ -1,5 +1,5 @@
-import { findTab, type Layout, layoutOf, TABS, type Tab } from '../src/model/tabs.js';
-import type { Source } from '../src/state/sources/source.js';
+import type { Source } from '../src/store/sources/source.js';
+import { findTab, type Layout, layoutOf, TABS, type Tab } from '../src/store/tabs.js';
 
 /** What the part of an address after `#` names. */
 export interface Address {

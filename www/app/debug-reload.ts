@@ -1,7 +1,7 @@
 // Keeps "Stop at Rust breakpoints" on across a reload of the tab. Every visitor downloads this file, and debug-resume.ts does the rest.
 
 import type { RaftPlayground } from '../src/raft-playground.js';
-import type { Store } from '../src/state/store.js';
+import type { Store } from '../src/store/store.js';
 
 /** It is in sessionStorage from the unloading of a debugged page until the next page has dealt with it. */
 const KEY = 'raft-playground-debug';

@@ -1,8 +1,8 @@
 // Switches "Stop at Rust breakpoints" on again, on the page that follows one which had it on.
 
-import { resumeDebugRun } from '../src/devtools/debug-engine/debug-run.js';
+import { resumeDebugRun } from '../src/debugger/debug-engine/debug-run.js';
 import type { RaftPlayground } from '../src/raft-playground.js';
-import type { Store } from '../src/state/store.js';
+import type { Store } from '../src/store/store.js';
 
 /** The Sandbox and the Lab, a lesson, a challenge, and the first page's cluster. Any other element is a figure in a post. */
 const SUBJECT_OF_PAGE = '#playground, [layout="lesson"], [challenge], .landing *';

@@ -2,9 +2,9 @@
 
 import { html, nothing, render } from 'lit';
 import type { RaftPlayground } from '../src/raft-playground.js';
-import { whileAlive } from '../src/state/failure.js';
-import { lessonFor } from '../src/state/sources/lessons.js';
-import type { Store } from '../src/state/store.js';
+import { whileAlive } from '../src/store/failure.js';
+import { lessonFor } from '../src/store/sources/lessons.js';
+import type { Store } from '../src/store/store.js';
 import './dev.css';
 
 /** What tools/scripts/build/dev-engine.mjs sends. `build` changes with the engine. */

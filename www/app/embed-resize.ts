@@ -10,7 +10,7 @@ addEventListener('message', ({ source, data }) => {
   }
 });
 
-// The frame chooses its theme from these, as an element does: see www/src/element/shell/page-scheme.ts.
+// The frame chooses its theme from these, as an element does: see www/src/shell/page-scheme.ts.
 {
   const sendColours = (): void => {
     for (const frame of document.querySelectorAll<HTMLIFrameElement>('iframe[src*="embed.html"][src*="follow-page"]')) {

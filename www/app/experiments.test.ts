@@ -1,7 +1,7 @@
 // The list of experiments that the site offers.
 
 import { expect, test } from 'vitest';
-import { scenarioNames } from '../src/state/sources/scenarios.js';
+import { scenarioNames } from '../src/store/sources/scenarios.js';
 import { CHAPTERS, CONTRASTS, titlesIn } from './experiments.js';
 
 test('every built-in scenario has its place in one chapter, and a title', async () => {

@@ -1,7 +1,7 @@
 // The built-in scenarios by chapter, for the menus that offer them.
 
 import english from 'scenario-titles:en';
-import curriculum from '../../content/lessons/course/curriculum.yaml';
+import curriculum from '../../course/content/lessons/course/curriculum.yaml';
 import type { Language } from '../src/i18n/index.js';
 
 /** The titles of the scenarios in one language, by id. */

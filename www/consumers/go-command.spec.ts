@@ -6,7 +6,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, 
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { supportedGo } from '../../bin/go-test/toolchain.mjs';
+import { supportedGo } from '../../course/go-test/cli/toolchain.mjs';
 import { at } from '../../tools/scripts/build/paths.mjs';
 import { Project } from './support/project.js';
 
@@ -63,7 +63,7 @@ beforeAll(async () => {
 beforeEach(() => {
   temporary = mkdtempSync(project.at('tmp-'));
   rmSync(lab, { recursive: true, force: true });
-  cpSync(at('www/src/course/go-test/testing/hook'), join(lab, 'src'), { recursive: true });
+  cpSync(at('course/go-test/testing/hook'), join(lab, 'src'), { recursive: true });
   write('go.mod', 'module lab\n\ngo 1.15\n');
   write('raft/command_test.go', TESTS);
 });

@@ -2,7 +2,7 @@
 
 import { cp, writeFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
-import { lessonAddress } from '../../bin/go-test/report.mjs';
+import { lessonAddress } from '../../course/go-test/cli/report.mjs';
 import { STALE_APPEND, traceOf } from '../testing/go-traces.js';
 import { visit } from './support/browser.js';
 import { Project } from './support/project.js';

@@ -4,14 +4,14 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, expect, test } from 'vitest';
+import { replay } from '../../course/grader/replay.js';
+import { assemble, moduleNode } from '../../course/grader/testing/modules.js';
 import { at } from '../../tools/scripts/build/paths.mjs';
 import { blocksOf } from '../../tools/scripts/docs/source.mjs';
-import { readFailureFile } from '../app/build/read-failure-file.js';
-import { replay } from '../src/course/grader/replay.js';
-import { assemble, moduleNode } from '../src/course/grader/testing/modules.js';
+import { readFailureFile } from '../app/grader/read-failure-file.js';
 import { Project } from './support/project.js';
 
-const solution = (stage: number) => readFileSync(at(`content/solutions/stage-${stage}.js`), 'utf8');
+const solution = (stage: number) => readFileSync(at(`course/content/solutions/stage-${stage}.js`), 'utf8');
 const example = (language: string, text: string) =>
   blocksOf('docs/course/build.md').find((block) => block.language === language && block.code.includes(text))?.code ??
   '';
@@ -252,7 +252,7 @@ test('wrong arguments of the entry point throw a TypeError', () => {
 test.for(['5.9.3', '7.0.2'])('TypeScript %s checks nodes in JSDoc and in TypeScript', async (version) => {
   const typed = await Project.with([`typescript@${version}`], 'learner');
   folder = typed.folder;
-  cpSync(at('content/solutions'), folder, { recursive: true });
+  cpSync(at('course/content/solutions'), folder, { recursive: true });
   cpSync(typed.at('node_modules/raft-playground/build/starter.js'), typed.at('starter.js'));
   write('my-raft.ts', example('ts', 'RaftServer'));
   await expect(typed.tool('tsc')).resolves.toBe('');

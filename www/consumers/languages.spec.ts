@@ -4,12 +4,12 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { replay } from '../../course/grader/replay.js';
 import { at } from '../../tools/scripts/build/paths.mjs';
 import { isNewerRust } from '../../tools/scripts/build/prerequisites.mjs';
 import { ask } from '../../tools/scripts/build/run.mjs';
 import { TRIPLE, wasmToolchain } from '../../tools/scripts/build/wasm-toolchain.mjs';
-import { readFailureFile } from '../app/build/read-failure-file.js';
-import { replay } from '../src/course/grader/replay.js';
+import { readFailureFile } from '../app/grader/read-failure-file.js';
 import { Project } from './support/project.js';
 
 let project: Project;
@@ -141,7 +141,7 @@ describe.each<Language>([
     compile(readFileSync(project.at(name, node), 'utf8'));
     expect(sh(name, grade)).toMatchObject({ status: 1, stdout: expect.stringContaining('without any timer') });
 
-    const solution = readFileSync(at('content/solutions', name, basename(node)), 'utf8');
+    const solution = readFileSync(at('course/content/solutions', name, basename(node)), 'utf8');
     compile(solution);
     expect(sh(name, lint)).toMatchObject({ status: 0 });
     for (const stage of [1, 2, 3, 4])

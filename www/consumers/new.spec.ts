@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { run as newProject } from '../../bin/new.mjs';
+import { run as newProject } from '../../course/grader/cli/new.mjs';
 import { at } from '../../tools/scripts/build/paths.mjs';
 
 function create(language: string, platform: NodeJS.Platform = 'linux') {
@@ -51,7 +51,7 @@ test.for(['js', 'rust'])('the commands for %s are the same in every shell', (lan
 });
 
 test.for([
-  ['js', 'www/src/course/grader/interface.ts', /interface Context \{.*?\n\}/s, /^ {2}(?:readonly )?(\w+\(?)/gm],
+  ['js', 'course/grader/interface.ts', /interface Context \{.*?\n\}/s, /^ {2}(?:readonly )?(\w+\(?)/gm],
   ['go', 'build/go/types.go', /type Context interface.*?\n\}/s, /^\t(\w+\()/gm],
   ['rust', 'build/rust/src/lib.rs', /struct Context.*?impl Context.*?\n\}/s, /pub (?:fn )?(\w+\(?)/g],
 ] as const)('the README for %s lists every field and method of ctx', ([language, file, declaration, member]) => {

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
 import { raftSim } from '../../tools/scripts/build/paths.mjs';
-import { RecordedRun } from '../src/model/recorded/recorded-run.js';
+import { RecordedRun } from '../src/scenario/recorded/recorded-run.js';
 import { serve, visit } from './support/browser.js';
 import { Project } from './support/project.js';
 

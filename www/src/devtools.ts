@@ -1,19 +1,19 @@
 // The console API, for a `<raft-playground>` or a headless cluster.
 
-import { createConsole, type RaftConsole } from './devtools/console.js';
-import { setDebugWasm } from './devtools/debug-engine/debug-module.js';
-import { installFormatter } from './devtools/formatter.js';
-import { type DebugTarget, headless } from './devtools/target.js';
+import { createConsole, type RaftConsole } from './debugger/console.js';
+import { setDebugWasm } from './debugger/debug-engine/debug-module.js';
+import { installFormatter } from './debugger/formatter.js';
+import { type DebugTarget, headless } from './debugger/target.js';
 import * as is from './engine/arguments.js';
 import { Cluster, RaftError } from './engine.js';
 
-export type { BreakOn } from './devtools/break-on.js';
-export type { RaftConsole } from './devtools/console.js';
-export type { NodeInput } from './devtools/debug-engine/handler-calls.js';
-export type { NodeVariables, StepIntoOptions, SteppedInto } from './devtools/debug-engine/step-into.js';
-export type { ConsoleServer, WithServers } from './devtools/servers.js';
-export type { Change, ClusterState, InFlightMessage, LogEntry, RaftEvent, ServerState } from './devtools/values.js';
-export type { SourceLine } from './model/algorithm/source.js';
+export type { SourceLine } from './analysis/algorithm/source.js';
+export type { BreakOn } from './debugger/break-on.js';
+export type { RaftConsole } from './debugger/console.js';
+export type { NodeInput } from './debugger/debug-engine/handler-calls.js';
+export type { NodeVariables, StepIntoOptions, SteppedInto } from './debugger/debug-engine/step-into.js';
+export type { ConsoleServer, WithServers } from './debugger/servers.js';
+export type { Change, ClusterState, InFlightMessage, LogEntry, RaftEvent, ServerState } from './debugger/values.js';
 
 export interface AttachOptions {
   /**

@@ -6,8 +6,8 @@ import { defineLang } from './element/properties.js';
 import { json } from './engine/arguments.js';
 import type { BaselineRun } from './engine/baseline-run.js';
 import type { ContrastCluster } from './engine/contrast.js';
-import type { FigureOptions } from './model/figure/figure.js';
 import type { RaftMoment } from './raft-playground.js';
+import type { FigureOptions } from './scenario/presentation/figure.js';
 
 /** On a server, importing this file defines nothing. */
 const Base = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
@@ -67,7 +67,7 @@ export class RaftContrast extends Base {
   static readonly observedAttributes = OBSERVED_ATTRIBUTES;
 
   readonly #controller: Controller = new Controller(this, {
-    code: () => import('./element/looks/contrast.js'),
+    code: () => import('./sandbox/layout/contrast.js'),
     poster: () => {
       const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
       root.replaceChildren(document.createElement('slot'));

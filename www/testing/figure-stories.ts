@@ -1,7 +1,7 @@
 // Texts for the tests of a figure's layout: six that were written as posts, and seeded ones.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { Random } from '../src/course/exercises/random.js';
+import { Random } from '../../course/challenges/exercises/random.js';
 
 const FOLDER = new URL('stories/', import.meta.url);
 

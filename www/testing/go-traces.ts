@@ -1,6 +1,6 @@
 // Scripted traces for the tests of go-test's drawing.
 
-import type { Line, Payload } from '../src/course/go-test/trace.js';
+import type { Line, Payload } from '../../course/go-test/trace.js';
 
 export const traceOf = (lines: Line[]): string => lines.map((line) => `${JSON.stringify(line)}\n`).join('');
 

@@ -1,6 +1,6 @@
 // Pages of `raft` blocks in the markup of each supported highlighter, among random neighbours.
 
-import { Random } from '../src/course/exercises/random.js';
+import { Random } from '../../course/challenges/exercises/random.js';
 
 /** `other()` returns markup of the author's, or nothing. */
 type Highlighter = (lines: string[], other: () => string) => string;

@@ -1,6 +1,6 @@
 import { can } from '../src/engine/run.js';
 import type { Cluster } from '../src/engine.js';
-import { openSource, type Source } from '../src/state/sources/source.js';
+import { openSource, type Source } from '../src/store/sources/source.js';
 
 /** Opens a source that the engine runs. */
 export async function openCluster(source: Source): Promise<Cluster> {

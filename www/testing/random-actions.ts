@@ -1,4 +1,4 @@
-import type { Random } from '../src/course/exercises/random.js';
+import type { Random } from '../../course/challenges/exercises/random.js';
 import { type Action, type Cluster, STATUS } from '../src/engine.js';
 
 /** Any action that the Sandbox offers, apart from those that break Raft's assumptions. Keys and values repeat. The engine may refuse it. */

@@ -1,5 +1,5 @@
+import type { Preset } from '../src/analysis/cluster/presets.js';
 import type { Action, Cluster } from '../src/engine.js';
-import type { Preset } from '../src/model/cluster/presets.js';
 import { openCluster } from './open-cluster.js';
 
 /** An action, or the step up to which the run continues. */

@@ -2,12 +2,12 @@
 
 import { Cluster, MEMBER } from '../src/engine.js';
 import { en } from '../src/i18n/en/index.js';
-import { type Markup, NO_MARKUP } from '../src/state/host.js';
-import { buildSession, type Session } from '../src/state/session/session.js';
-import { restore } from '../src/state/session/session-restore.js';
-import { Store } from '../src/state/store.js';
-import { runViewOf } from '../src/state/ui-state.js';
-import { Workbench } from '../src/state/workbench.js';
+import { type Markup, NO_MARKUP } from '../src/store/host.js';
+import { Workbench } from '../src/store/live/workbench.js';
+import { buildSession, type Session } from '../src/store/session/session.js';
+import { restore } from '../src/store/session/session-restore.js';
+import { Store } from '../src/store/store.js';
+import { runViewOf } from '../src/store/ui-state.js';
 
 /** The simulated time of one frame of playback. */
 const FRAME_MS = 5;

@@ -1,17 +1,17 @@
 // Stages runs as a user of the Sandbox does, and reads the captions of their posts.
 
 import { onTestFinished } from 'vitest';
+import type { Preset } from '../src/analysis/cluster/presets.js';
+import { leaderOf } from '../src/analysis/index.js';
+import { goalNote, meetsGoal } from '../src/analysis/membership-request.js';
+import { isCandidate } from '../src/analysis/reach/connectivity.js';
 import { MEMBER } from '../src/engine/frame.js';
 import type { Cluster } from '../src/engine.js';
 import { type Language, loadStrings } from '../src/i18n/index.js';
-import type { Preset } from '../src/model/cluster/presets.js';
-import { leaderOf } from '../src/model/index.js';
-import { goalNote, meetsGoal } from '../src/model/membership-request.js';
-import { isCandidate } from '../src/model/reach/connectivity.js';
 import { stageMove } from '../src/moves/staging/staging.js';
 import type { Caption } from '../src/publish/captions/annotations.js';
 import { annotateRun } from '../src/publish/captions/auto-captions.js';
-import { Operator } from '../src/state/moves/operator.js';
+import { Operator } from '../src/store/live/operator.js';
 import { openCluster } from './open-cluster.js';
 
 export interface Staging {

@@ -1,13 +1,13 @@
 // Reads the English sentences about a staging move, and compares each fact in them with the run's events and state.
 
 import { expect } from 'vitest';
+import { isRuleOn } from '../src/analysis/cluster/majority.js';
+import { Reach } from '../src/analysis/reach/reach.js';
+import type { RecordedMove } from '../src/analysis/staging-move.js';
 import { ROLE } from '../src/engine/frame.js';
 import type { Cluster, EventView } from '../src/engine.js';
 import { en } from '../src/i18n/en/index.js';
 import { zh } from '../src/i18n/zh/index.js';
-import { isRuleOn } from '../src/model/cluster/majority.js';
-import { Reach } from '../src/model/reach/reach.js';
-import type { RecordedMove } from '../src/model/staging-move.js';
 import { describeStaging } from '../src/narration/staging/describe.js';
 
 const numbers = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);

@@ -1,7 +1,7 @@
 // The modules `core-places:lines` and `core-places:excerpts`: where the anchors are in the source of raft-core.
 
 import { readFileSync } from 'node:fs';
-import { ANCHORS } from '../../../www/src/model/algorithm/anchors.js';
+import { ANCHORS } from '../../../www/src/analysis/algorithm/anchors.js';
 import { at } from './paths.mjs';
 
 const MODULE = /^\0?core-places:(lines|excerpts)$/;
@@ -16,7 +16,7 @@ const CONTEXT = 3;
  * @param {string} owner The file that names the anchor, for the error.
  * @returns {{ line: number, firstLine: number, lines: string[] }}
  */
-export function findAnchor(source, name, text, owner = 'www/src/model/algorithm/anchors.ts') {
+export function findAnchor(source, name, text, owner = 'www/src/analysis/algorithm/anchors.ts') {
   const lines = source.split(/\r?\n/);
   const head = new RegExp(`^( *)(?:pub\\S* )?(?:const )?fn ${name}[(<]`);
   /** @type {(test: (line: string, index: number) => boolean, what: string) => number} */

@@ -7,12 +7,12 @@ import { anyModule, either } from './paths.mjs';
 /** The modules that each part imports. @typedef {Record<string, string[]>} Parts */
 
 const SCRIPT = 'raft-playground';
-const FIGURE_VIEW = 'element/looks/recorded-figure';
-const RECORDED_FIGURE = [FIGURE_VIEW, 'state/sources/recorded-figure'];
-const BUILT_IN_RUNS = 'state/sources/built-in-runs';
-const PLAYABLE = 'element/looks/playable';
-const APPLICATION = 'element/looks/application';
-const VOTER_TABLE = 'panels/stage/voters/view';
+const FIGURE_VIEW = 'figure/layout/recorded-figure';
+const RECORDED_FIGURE = [FIGURE_VIEW, 'store/sources/recorded-figure'];
+const BUILT_IN_RUNS = 'store/sources/built-in-runs';
+const PLAYABLE = 'figure/layout/playable';
+const APPLICATION = 'sandbox/layout/application';
+const VOTER_TABLE = 'views/ring/voters/view';
 const NUMBER_WORDS = ['i18n/numbers', 'i18n/ranges'];
 /** @type {(language: 'en' | 'zh') => string[]} */
 const allWords = (language) => [`i18n/${language}/index`, `i18n/${language}/panels`];
@@ -29,38 +29,38 @@ const COMMON = anyModule(
   'engine/record-views',
   'engine/references',
   'engine/settled-change',
-  'model/figure/display',
-  'model/events/event-facts',
-  'model/figure/figure',
-  'model/figure/hide',
-  'model/figure/highlight',
-  'model/figure/notes',
-  'model/index',
-  'model/cluster/invariants',
-  'model/cluster/majority',
-  'model/reasons',
-  'model/cluster/rules',
-  'model/cluster/spares',
-  'model/clients/stale-reads',
-  'model/figure/story',
-  'model/tabs',
-  'model/figure/caption',
-  'model/cluster/configurations',
-  'model/cluster/empty-chunks',
-  'model/logs/entry-history',
-  'model/cluster/membership',
-  'model/reach/link-history',
-  'model/clients/requests',
-  'model/stage-facts',
-  'state/failure',
-  'state/sources/lessons',
-  'state/sources/download',
-  'state/story/pacing',
-  'state/story/recorded-story',
-  'state/story/story',
-  'state/story/story-player',
-  'model/recorded/recorded-run',
-  'model/recorded/figure-file',
+  'scenario/presentation/display',
+  'analysis/events/event-facts',
+  'scenario/presentation/figure',
+  'scenario/presentation/hide',
+  'scenario/presentation/highlight',
+  'scenario/presentation/notes',
+  'analysis/index',
+  'analysis/cluster/invariants',
+  'analysis/cluster/majority',
+  'scenario/reasons',
+  'analysis/cluster/rules',
+  'analysis/cluster/spares',
+  'analysis/clients/stale-reads',
+  'scenario/presentation/story',
+  'store/tabs',
+  'scenario/presentation/caption',
+  'analysis/cluster/configurations',
+  'analysis/cluster/empty-chunks',
+  'analysis/logs/entry-history',
+  'analysis/cluster/membership',
+  'analysis/reach/link-history',
+  'analysis/clients/requests',
+  'analysis/stage-facts',
+  'store/failure',
+  'store/sources/lessons',
+  'store/sources/download',
+  'store/story/pacing',
+  'store/story/recorded-story',
+  'store/story/story',
+  'store/story/story-player',
+  'scenario/recorded/recorded-run',
+  'scenario/recorded/figure-file',
   'ui/graphics/letters',
 );
 
@@ -96,7 +96,7 @@ export const SITE_CHUNKS = [
   // It requests a figure's recorded run while the view is still downloading.
   { name: 'built-in-runs', test: anyModule(BUILT_IN_RUNS) },
   // The shell and the views of every figure.
-  { name: 'playground', test: anyModule('element/shell/playground', ...RECORDED_FIGURE) },
+  { name: 'playground', test: anyModule('figure/layout/playground', ...RECORDED_FIGURE) },
   // What the engine and the workshop share. A recorded figure needs none of it.
   { name: 'export', test: anyModule('engine/loading/module', 'engine/shapes', 'engine/formats/export') },
   // A figure's words, the engine's sentences and the application's words. A figure begins with the first only.
@@ -122,35 +122,35 @@ export const LIGHT_PARTS = {
   figure: [...RECORDED_FIGURE, BUILT_IN_RUNS],
   'words:en': ['i18n/en/core'],
   'words:zh': ['i18n/zh/core'],
-  quorums: ['state/queries/quorum-finder'],
-  rows: ['element/looks/rows-view'],
-  ring: ['panels/stage/ring-panel'],
+  quorums: ['store/queries/quorum-finder'],
+  rows: ['figure/layout/rows-view'],
+  ring: ['views/ring/ring-panel'],
   voters: [VOTER_TABLE],
-  diagram: ['panels/diagram/panel', 'i18n/en/panels/diagram', 'i18n/zh/panels/diagram'],
-  sequence: ['panels/sequence/panel'],
+  diagram: ['views/diagram/panel', 'i18n/en/features/diagram', 'i18n/zh/features/diagram'],
+  sequence: ['views/sequence/panel'],
   // A script or a mention can ask for the voter table at any time.
   'on-demand:ring': [VOTER_TABLE],
   // For tooltips and announcements.
   'on-demand:diagram': [...allWords('en'), ...allWords('zh')],
   // For a violation without a sentence, for `poster()`, for pointing, and for an error in Chinese.
-  'on-demand:figure': ['engine/wording/catalog', 'element/shell/figure-export', 'element/explanations/tooltip'],
+  'on-demand:figure': ['engine/wording/catalog', 'shell/figure-export', 'shell/explanations/tooltip'],
   'on-demand:words:zh': ['i18n/zh/index'],
 };
 
 /** The same for every figure. @type {Parts} */
 export const ALL_PARTS = {
   ...LIGHT_PARTS,
-  history: ['panels/history/panel'],
+  history: ['views/history/panel'],
   'application:en': [APPLICATION, ...allWords('en')],
   'application:zh': [APPLICATION, ...allWords('zh')],
   // A figure with `allow`, besides the wasm.
-  play: [PLAYABLE, 'state/playback/moves', 'state/workbench'],
+  play: [PLAYABLE, 'store/playback/moves', 'store/live/workbench'],
   // For the workbench's rare notices.
   'on-demand:play': ['i18n/en/index'],
   // An author's buttons, with the parser of the text form.
-  buttons: ['state/playback/press-buttons'],
+  buttons: ['store/playback/press-buttons'],
   // The first download of a figure that needs the engine, besides the wasm.
-  live: [APPLICATION, 'i18n/en/index', 'engine/loading/module', 'model/text-form/index'],
+  live: [APPLICATION, 'i18n/en/index', 'engine/loading/module', 'scenario/text-form/index'],
 };
 
 /** The modules whose text a stub replaces in dist/light/. So a stub may import only types. @type {Record<string, string>} */
@@ -162,7 +162,7 @@ export const LIGHT_STUBS = {
 export const LIGHT_CHUNKS = [
   { name: 'script', test: anyModule(SCRIPT) },
   { name: 'figure', test: anyModule(FIGURE_VIEW, ...NUMBER_WORDS) },
-  { name: 'drawings', test: anyModule('panels/drawings/panel', 'panels/drawings/parts', 'panels/drawings/term-at') },
+  { name: 'drawings', test: anyModule('views/drawings/panel', 'views/drawings/parts', 'views/drawings/term-at') },
 ];
 
 /**

@@ -7,11 +7,11 @@ import { anyModule, at, either } from './paths.mjs';
 const IGNORED_BY_DEBUGGER = either(
   /node_modules|\/generated\//,
   anyModule(
-    'devtools/async-stack',
-    'devtools/debug-engine/rust-value',
-    ...listFolder(at('www/src/devtools/reader'))
+    'debugger/async-stack',
+    'debugger/debug-engine/rust-value',
+    ...listFolder(at('www/src/debugger/reader'))
       .filter((file) => file.endsWith('.ts'))
-      .map((file) => `devtools/reader/${file.replace(/\.ts$/, '')}`),
+      .map((file) => `debugger/reader/${file.replace(/\.ts$/, '')}`),
   ),
 );
 

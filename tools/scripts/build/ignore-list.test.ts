@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { isIgnoredByDebugger } from './ignore-list.mjs';
 
 test.for([
-  ['../../www/src/devtools/reader/frames.ts', true],
-  ['../../www/src/devtools/async-stack.ts', true],
+  ['../../www/src/debugger/reader/frames.ts', true],
+  ['../../www/src/debugger/async-stack.ts', true],
   ['../../www/src/generated/debug-glue.js', true],
   ['../../node_modules/lit-html/lit-html.js', true],
-  ['../../www/src/devtools/break-on.ts', false],
+  ['../../www/src/debugger/break-on.ts', false],
 ] as const)('a debugger skips %s, on Windows too: %s', ([path, isIgnored]) => {
   expect([posix, win32].map(({ normalize }) => isIgnoredByDebugger(normalize(path)))).toEqual([isIgnored, isIgnored]);
 });

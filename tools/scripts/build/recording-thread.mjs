@@ -20,7 +20,7 @@ const MAX_INLINE_BYTES = 7_000;
 const FOLDER = workerData.folder;
 /** @type {import('./recorded-runs.mjs').Recorder} */
 const { recordFigure } = await importBundle(workerData.recorder);
-/** @type {typeof import('../../../www/src/model/recorded/columns.js')} */
+/** @type {typeof import('../../../www/src/scenario/recorded/columns.js')} */
 const columns = await importBundle(workerData.columns);
 
 parentPort?.on('message', async (/** @type {string} */ name) => {

@@ -1,6 +1,6 @@
 // The groups of the nightly tier. Each does its own set-up, and has a job in .github/workflows/nightly.yml.
 
-import { SUPPORTED, supportedGo } from '../../../bin/go-test/toolchain.mjs';
+import { SUPPORTED, supportedGo } from '../../../course/go-test/cli/toolchain.mjs';
 import { buildPackage } from '../build/package.mjs';
 import { requireRust } from '../build/prerequisites.mjs';
 import { run } from '../build/run.mjs';
@@ -19,9 +19,9 @@ export const NIGHTLY_GROUPS = {
     await requireRust();
     return sweeps(args);
   },
-  exercises: unit('src/course/exercises/'),
-  mutants: unit('src/course/grader/'),
-  recordings: unit('src/model/recorded/'),
+  exercises: unit('../course/challenges/exercises/'),
+  mutants: unit('../course/grader/'),
+  recordings: unit('src/scenario/recorded/'),
   async firefox(args) {
     await buildFor('firefox');
     await buildRaftSim(false);
@@ -46,7 +46,7 @@ export const NIGHTLY_GROUPS = {
     if (!supportedGo()) throw new Missing(`This group needs ${SUPPORTED}: https://go.dev/dl/`);
     await setUp({ quick: true });
     // All tiers, since each version of Go has a job.
-    return vitest('unit', 'nightly or not nightly', ['src/course/go-test/', ...args]);
+    return vitest('unit', 'nightly or not nightly', ['../course/go-test/', ...args]);
   },
   git: inConsumers('consumers/git.spec.ts'),
   async fuzz(scripts) {

@@ -3,8 +3,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import type { Text } from '../../../www/src/course/grader/types.js';
-import { ALGORITHM_RULES } from '../../../www/src/model/algorithm/rules.js';
+import type { Text } from '../../../course/grader/types.js';
+import { ALGORITHM_RULES } from '../../../www/src/analysis/algorithm/rules.js';
 
 interface Brief {
   name: Text;
@@ -17,7 +17,8 @@ interface Brief {
 }
 
 const root = new URL('../../../', import.meta.url);
-const read = (stage: number): Brief => parse(readFileSync(new URL(`content/briefs/stage-${stage}.yaml`, root), 'utf8'));
+const read = (stage: number): Brief =>
+  parse(readFileSync(new URL(`course/content/briefs/stage-${stage}.yaml`, root), 'utf8'));
 const textsOf = ({ name, title, summary, brief, hints }: Brief) => [name, title, summary, brief, ...hints];
 const found = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, group = '']) => group);
 const linksOf = (text: string) => found(text, /\]\(([^)]*)\)/g).sort();
@@ -36,7 +37,7 @@ describe.each([1, 2, 3, 4])('stage %i', (stage) => {
       const [kind, id = ''] = link.split(':');
       return kind === 'rule'
         ? RULES.includes(id)
-        : kind === 'lesson' && existsSync(new URL(`content/lessons/${id}.yaml`, root));
+        : kind === 'lesson' && existsSync(new URL(`course/content/lessons/${id}.yaml`, root));
     };
     expect(links.filter((link) => !exists(link))).toEqual([]);
     for (const list of [brief.lessons, brief.rules, brief.hints]) expect(list).not.toEqual([]);

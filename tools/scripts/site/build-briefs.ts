@@ -1,4 +1,4 @@
-// The briefs of content/briefs/ for the Build page. `import briefs from 'build-briefs'` has them as lit templates, with the
+// The briefs of course/content/briefs/ for the Build page. `import briefs from 'build-briefs'` has them as lit templates, with the
 // rules and the lessons that a brief or a failure can name.
 
 import { readFileSync } from 'node:fs';
@@ -6,10 +6,10 @@ import hljs from 'highlight.js/lib/core';
 import javascript from 'highlight.js/lib/languages/javascript';
 import MarkdownIt from 'markdown-it';
 import type { Plugin } from 'vite';
-import { ruleSentences as english } from '../../../www/src/i18n/en/panels/algorithm-rules.js';
+import { ALGORITHM_RULES } from '../../../www/src/analysis/algorithm/rules.js';
+import { ruleSentences as english } from '../../../www/src/i18n/en/features/algorithm-rules.js';
 import type { Language } from '../../../www/src/i18n/index.js';
-import { ruleSentences as chinese } from '../../../www/src/i18n/zh/panels/algorithm-rules.js';
-import { ALGORITHM_RULES } from '../../../www/src/model/algorithm/rules.js';
+import { ruleSentences as chinese } from '../../../www/src/i18n/zh/features/algorithm-rules.js';
 import { at } from '../build/paths.mjs';
 import { readCurriculum, readHeading } from './course.mjs';
 import { parseYaml } from './lesson-files.mjs';
@@ -23,7 +23,7 @@ type BriefFile = Record<'name' | 'title' | 'summary' | 'brief', Text> & {
 };
 
 const MODULE = 'build-briefs';
-const FILES = [1, 2, 3, 4].map((stage) => `content/briefs/stage-${stage}.yaml`);
+const FILES = [1, 2, 3, 4].map((stage) => `course/content/briefs/stage-${stage}.yaml`);
 const SENTENCES = { en: english, zh: chinese };
 
 hljs.registerLanguage('javascript', javascript);

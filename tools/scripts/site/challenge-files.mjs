@@ -1,4 +1,4 @@
-// Reads the YAML files of content/challenges/.
+// Reads the YAML files of course/content/challenges/.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { listFolder } from '../build/folders.mjs';
@@ -15,9 +15,9 @@ const LEVELS = ['easy', 'medium', 'hard'];
 /** @param {string} name */
 function read(name) {
   try {
-    return parseYaml(readFileSync(at('content/challenges', name), 'utf8'));
+    return parseYaml(readFileSync(at('course/content/challenges', name), 'utf8'));
   } catch (cause) {
-    throw new Error(`content/challenges/${name}: ${/** @type {Error} */ (cause).message}`, { cause });
+    throw new Error(`course/content/challenges/${name}: ${/** @type {Error} */ (cause).message}`, { cause });
   }
 }
 
@@ -26,7 +26,7 @@ export const readPuzzle = (id) => read(`${id}.yaml`);
 
 /** @returns {Puzzle[]} By level, and within a level by the length of the solution. */
 export function readPuzzles() {
-  return (existsSync(at('content/challenges')) ? listFolder(at('content/challenges')) : [])
+  return (existsSync(at('course/content/challenges')) ? listFolder(at('course/content/challenges')) : [])
     .filter((name) => name.endsWith('.yaml'))
     .sort()
     .map(read)
@@ -38,4 +38,4 @@ export function readPuzzles() {
  * @returns {Heading | null}
  */
 export const readTask = (lesson) =>
-  existsSync(at('content/challenges/tasks', `${lesson}.yaml`)) ? read(`tasks/${lesson}.yaml`) : null;
+  existsSync(at('course/content/challenges/tasks', `${lesson}.yaml`)) ? read(`tasks/${lesson}.yaml`) : null;

@@ -1,4 +1,4 @@
-// The curriculum, the glossary and the phrasings of content/lessons/course/, for the scripts that build pages.
+// The curriculum, the glossary and the phrasings of course/content/lessons/course/, for the scripts that build pages.
 
 import { readFileSync } from 'node:fs';
 import { at } from '../build/paths.mjs';

@@ -1,4 +1,4 @@
-// "Raft in five minutes": the Markdown in content/five-minutes, baked as any author's post would be.
+// "Raft in five minutes": the Markdown in course/content/five-minutes, baked as any author's post would be.
 
 import { readFileSync } from 'node:fs';
 import MarkdownIt from 'markdown-it';
@@ -19,7 +19,7 @@ const SITE = {
 
 /** The heading and the first paragraph are also the link preview. @param {Language} language */
 export function readFiveMinutes(language) {
-  const markdown = readFileSync(at('content/five-minutes', `${language}.md`), 'utf8');
+  const markdown = readFileSync(at('course/content/five-minutes', `${language}.md`), 'utf8');
   const [heading = '', description = ''] = markdown.split(/[\r\n]+/);
   return { markdown, title: heading.replace('# ', ''), description };
 }
@@ -59,7 +59,7 @@ async function planOf(language, styles, hints) {
   const plan = await planPage(fiveMinutesPath(language), Buffer.from(pageOf(language, styles, SCRIPT, hints)), SITE);
   const problem = plan?.notes.find(({ kind }) => kind !== 'engine');
   if (!plan || problem)
-    throw new Error(`content/five-minutes/${language}.md: ${problem?.message ?? 'it has no figures'}`);
+    throw new Error(`course/content/five-minutes/${language}.md: ${problem?.message ?? 'it has no figures'}`);
   return plan;
 }
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { BAR_STRINGS } from '../../../www/app/bar-strings.mjs';
-import { PAPER } from '../../../www/src/model/lessons/citations.js';
+import { PAPER } from '../../../www/src/scenario/lessons/citations.js';
 import { at } from '../build/paths.mjs';
 import { readCurriculum, readHeading, splitTitle } from './course.mjs';
 import { icon } from './icons.mjs';

@@ -2,7 +2,6 @@
 
 import { FIGURE, story } from '../../../www/app/landing/story.js';
 import { figureOf } from '../../../www/src/element/attributes.js';
-import type { FigureOptions } from '../../../www/src/model/figure/figure.js';
 import { moveLabels } from '../../../www/src/moves/labels.js';
 import { escaped } from '../../../www/src/publish/bake/page/html.js';
 import { asElement, runsIn } from '../../../www/src/publish/bake/recording.js';
@@ -14,6 +13,7 @@ import { svgOf } from '../../../www/src/publish/poster/svg.js';
 import { withTapTargets } from '../../../www/src/publish/poster/taps.js';
 import type { Scene } from '../../../www/src/publish/poster/view.js';
 import { recordFigure } from '../../../www/src/publish/record-figure.js';
+import type { FigureOptions } from '../../../www/src/scenario/presentation/figure.js';
 import type { Language } from '../../../www/src/util/language.js';
 
 /** The figure's stage on a phone and on a laptop. With a ring for each, the servers stay in place when the figure takes over. */

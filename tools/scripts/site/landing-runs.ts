@@ -9,7 +9,7 @@ import { drawLogs } from '../../../www/src/publish/poster/logs/logs.js';
 import { drawRing } from '../../../www/src/publish/poster/ring/ring.js';
 import type { Scene } from '../../../www/src/publish/poster/view.js';
 import { recordFigure } from '../../../www/src/publish/record-figure.js';
-import { scenarioJson } from '../../../www/src/state/sources/scenarios.js';
+import { scenarioJson } from '../../../www/src/store/sources/scenarios.js';
 import type { Mark } from '../../../www/src/ui/graphics/marks.js';
 import type { Language } from '../../../www/src/util/language.js';
 

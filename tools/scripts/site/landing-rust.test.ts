@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Fields, traceLines } from '../../../www/src/devtools/debug-engine/trace-lines.js';
+import { type Fields, traceLines } from '../../../www/src/debugger/debug-engine/trace-lines.js';
 import { Cluster } from '../../../www/src/engine.js';
 import { refusalLink } from './landing-runs.js';
 import { REFUSAL, readBreakpoint } from './landing-rust.mjs';

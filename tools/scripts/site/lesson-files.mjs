@@ -1,4 +1,4 @@
-// Reads the YAML files of content/lessons/, for scripts and for the bundler.
+// Reads the YAML files of course/content/lessons/, for scripts and for the bundler.
 
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
@@ -20,18 +20,18 @@ export function parseYaml(text) {
 }
 
 /**
- * The contents of `content/lessons/<name>.yaml`. In a lesson, the names of script steps become their numbers.
+ * The contents of `course/content/lessons/<name>.yaml`. In a lesson, the names of script steps become their numbers.
  *
  * @param {string} name
  */
 export function readLesson(name) {
-  const contents = parseYaml(readFileSync(at('content/lessons', `${name}.yaml`), 'utf8'));
+  const contents = parseYaml(readFileSync(at('course/content/lessons', `${name}.yaml`), 'utf8'));
   if (!contents?.runs) return contents;
   const scenario = JSON.parse(readFileSync(at('scenarios', `${name}.json`), 'utf8'));
   try {
     return withLineNumbers(contents, scenario);
   } catch (cause) {
-    throw new Error(`content/lessons/${name}.yaml: ${cause.message}`, { cause });
+    throw new Error(`course/content/lessons/${name}.yaml: ${cause.message}`, { cause });
   }
 }
 
@@ -45,7 +45,7 @@ export const lessonFiles = {
   transform: {
     filter: { id: /\.yaml$/ },
     handler(_, id) {
-      const name = relative(at('content/lessons'), id).replace(/\.yaml$/, '');
+      const name = relative(at('course/content/lessons'), id).replace(/\.yaml$/, '');
       const contents = readLesson(name);
       if (contents?.runs) this.addWatchFile(at('scenarios', `${name}.json`));
       return { code: `export default ${JSON.stringify(contents)}`, map: { mappings: '' } };

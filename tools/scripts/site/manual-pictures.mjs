@@ -49,8 +49,8 @@ const SCREENS = {
   async 'build-failure'(page, url) {
     // In a fresh clone, the packages are installed after this file has been loaded.
     const { runnerImport } = await import('vite');
-    /** @type {{ module: typeof import('../../../www/src/course/grader/testing/bugs.js') }} */
-    const { module } = await runnerImport(at('www/src/course/grader/testing/bugs.ts'), { logLevel: 'error' });
+    /** @type {{ module: typeof import('../../../course/grader/testing/bugs.js') }} */
+    const { module } = await runnerImport(at('course/grader/testing/bugs.ts'), { logLevel: 'error' });
     await page.goto(`${url}build.html#stage=2`);
     await page.locator('.cm-content').waitFor();
     const buffer = Buffer.from(module.plantedBug('always-truncates'));

@@ -69,7 +69,7 @@ async function bundleWorker() {
     build: {
       write: false,
       rolldownOptions: {
-        input: at('www/app/build/runner/worker.ts'),
+        input: at('www/app/grader/runner/worker.ts'),
         output: {
           format: 'iife',
           minify: { compress: { dropDebugger: false }, mangle: true },

@@ -1,6 +1,6 @@
 //! Gives each Rust variable an `externref` local, which a debugger shows by its name, and keeps these locals current.
 //!
-//! Every function that has source gets these calls of the imports in www/src/devtools/reader/frames.ts:
+//! Every function that has source gets these calls of the imports in www/src/debugger/reader/frames.ts:
 //!
 //! ```text
 //! at its start:       enter(function, stack pointer); argument(index, value) for each parameter that locates a variable
@@ -62,7 +62,7 @@ pub(crate) struct Rewritten {
     pub(crate) lines: Lines,
     pub(crate) columns: Columns,
     pub(crate) locals: BTreeMap<u32, Locals>,
-    /// `VariableTable` in www/src/devtools/reader/table.ts.
+    /// `VariableTable` in www/src/debugger/reader/table.ts.
     pub(crate) table: Value,
 }
 

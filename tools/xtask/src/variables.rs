@@ -1,6 +1,6 @@
 //! Reads the variables of `raft-core` and the layouts of their types from DWARF.
 //!
-//! www/src/devtools/reader/table.ts describes the JSON form of both.
+//! www/src/debugger/reader/table.ts describes the JSON form of both.
 
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { readText } from '../../src/engine/formats/decode.js';
 import type { Language } from '../../src/i18n/index.js';
-import { plainText } from '../../src/model/lessons/lesson.js';
+import { plainText } from '../../src/scenario/lessons/lesson.js';
 import { challengeHash, exercisesHash } from './address.js';
 import { AttemptList } from './attempt-list.js';
 import { unfinishedAttempts } from './attempts.js';

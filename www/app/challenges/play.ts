@@ -1,8 +1,8 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import '../../src/raft-playground.js';
-import { decodeMoves } from '../../src/course/challenge/link.js';
+import { decodeMoves } from '../../../course/challenges/link.js';
 import type { Language } from '../../src/i18n/index.js';
-import type { PlaygroundEvents } from '../../src/state/runs/run-monitor.js';
+import type { PlaygroundEvents } from '../../src/store/runs/run-monitor.js';
 import { describeAge } from '../age.js';
 import { learnUrl } from '../learn-url.js';
 import { finished, finishedAll, markFinished } from '../progress.js';

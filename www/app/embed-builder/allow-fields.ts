@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { failureOf } from '../../src/engine/error.js';
-import { ALLOW_WORDS, allowWordsIn, checkAllow } from '../../src/model/figure/allow.js';
+import { ALLOW_WORDS, allowWordsIn, checkAllow } from '../../src/scenario/presentation/allow.js';
 import type { Attributes } from './choices.js';
 import { checkbox } from './fields.js';
 import type { Strings } from './strings.js';

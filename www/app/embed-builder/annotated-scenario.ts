@@ -1,17 +1,17 @@
 // Turns a run, its title and its captions into what a figure can play.
 
+import type { Words } from '../../src/analysis/index.js';
 import { encodeLink } from '../../src/engine/formats/link.js';
 import { can } from '../../src/engine/run.js';
 import type { Cluster, Scenario, ScriptStep } from '../../src/engine.js';
-import { type StepCaption, withCaptionsLink } from '../../src/model/figure/display.js';
-import type { Words } from '../../src/model/index.js';
-import { recordedError } from '../../src/model/recorded/reasons.js';
-import { titled } from '../../src/panels/lab/author/draft.js';
-import { linkTo } from '../../src/panels/lab/author/dry-run.js';
-import { write } from '../../src/panels/lab/author/script-writer.js';
 import { type Annotations, byPosition, type Caption } from '../../src/publish/captions/annotations.js';
-import { openSource, type Source } from '../../src/state/sources/source.js';
-import { captionMoments } from '../../src/state/story/story.js';
+import { titled } from '../../src/sandbox/lab/author/draft.js';
+import { linkTo } from '../../src/sandbox/lab/author/dry-run.js';
+import { write } from '../../src/sandbox/lab/author/script-writer.js';
+import { type StepCaption, withCaptionsLink } from '../../src/scenario/presentation/display.js';
+import { recordedError } from '../../src/scenario/recorded/reasons.js';
+import { openSource, type Source } from '../../src/store/sources/source.js';
+import { captionMoments } from '../../src/store/story/story.js';
 import { shownRecording } from './run-link.js';
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { randomOf } from '../../src/course/grader/simulation/random.js';
+import { randomOf } from '../../../course/grader/simulation/random.js';
 import type { Caption } from '../../src/publish/captions/annotations.js';
 import { CaptionEdits, numbered } from './caption-edits.js';
 import { type Choices, choicesFor } from './choices.js';

@@ -1,7 +1,7 @@
 // Edits the captions of a post. The options `start`, `end` and `rest` name captions by number, so each edit renumbers them.
 
-import { timeIn } from '../../src/model/figure/story.js';
 import { byPosition, type Caption, withPlaced } from '../../src/publish/captions/annotations.js';
+import { timeIn } from '../../src/scenario/presentation/story.js';
 import type { Attributes, Choices } from './choices.js';
 
 const MOMENTS = ['start', 'end', 'rest'] as const;

@@ -1,12 +1,12 @@
 // What the user has chosen in the builder, and the figure that it makes.
 
 import { type Language, loadStrings } from '../../src/i18n/index.js';
-import { withOption } from '../../src/model/text-form/editing.js';
-import { optionsIn } from '../../src/model/text-form/options.js';
 import { type Annotations, isBlank } from '../../src/publish/captions/annotations.js';
 import type { Omission } from '../../src/publish/captions/auto-captions.js';
-import { loadModule } from '../../src/state/failure.js';
-import { isTextFormInPlace, type Source } from '../../src/state/sources/source.js';
+import { withOption } from '../../src/scenario/text-form/editing.js';
+import { optionsIn } from '../../src/scenario/text-form/options.js';
+import { loadModule } from '../../src/store/failure.js';
+import { isTextFormInPlace, type Source } from '../../src/store/sources/source.js';
 import { ID_PATTERN } from '../../src/util/random-id.js';
 import { type Figure, formatFigure, parseFigure, RUN_OPTIONS } from '../embed/figure.js';
 import { type AnnotatedScenario, annotatedScenario, withRun } from './annotated-scenario.js';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../src/engine.js';
-import { embedPageUrl, suitsRows } from '../../src/state/sharing/embedding.js';
+import { embedPageUrl, suitsRows } from '../../src/store/sharing/embedding.js';
 import { randomId } from '../../src/util/random-id.js';
 import { stage } from '../../testing/staged-posts.js';
 import { addressOf, type Choices, choicesFor, chooseClusterView, chosenClusterView, withCaptions } from './choices.js';

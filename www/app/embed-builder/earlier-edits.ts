@@ -2,11 +2,11 @@
 
 import type { Cluster } from '../../src/engine.js';
 import { languageIn, type Strings } from '../../src/i18n/index.js';
-import { timeIn } from '../../src/model/figure/story.js';
 import { type Annotations, byPosition, type Caption } from '../../src/publish/captions/annotations.js';
 import { annotateRun } from '../../src/publish/captions/auto-captions.js';
 import { unmarkedWording } from '../../src/publish/captions/unmarked-wording.js';
-import { actionsOf, readSavedRun } from '../../src/state/author-marks.js';
+import { timeIn } from '../../src/scenario/presentation/story.js';
+import { actionsOf, readSavedRun } from '../../src/store/author-marks.js';
 import { numbered, withOpeningInRange } from './caption-edits.js';
 import { NO_REST, viewsOf, withView } from './options.js';
 

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../src/model/index.js';
+import type { Scenario } from '../../src/analysis/index.js';
 import type { BuiltFigure } from './choices.js';
 
 /** What a figure's files are called. Every scenario that is written in place has the id `inline`, and every new cluster `free`. */

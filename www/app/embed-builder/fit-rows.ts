@@ -1,8 +1,8 @@
 // Gives a figure with the view `rows` the height that its story needs.
 
-import type { FigureViews } from '../../src/element/shell/figure-export.js';
-import { showsRows } from '../../src/model/figure/figure.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import { showsRows } from '../../src/scenario/presentation/figure.js';
+import type { FigureViews } from '../../src/shell/figure-export.js';
 
 const PHONE = '360px';
 
@@ -17,7 +17,7 @@ export interface RowsFit {
 export async function fitRows(element: RaftPlayground): Promise<RowsFit | null> {
   if (!showsRows(element.getAttribute('show')) || element.hasAttribute('height')) return null;
   const { store } = element.figureViews as FigureViews;
-  const { roomOf } = await import('../../src/element/looks/rows-view.js');
+  const { roomOf } = await import('../../src/figure/layout/rows-view.js');
   const isOpening = () => store.state.compared?.run === null && !store.state.compared.state.fatal;
   while (element.isConnected && isOpening()) await new Promise((resolve) => setTimeout(resolve, 20));
   if (!element.isConnected) return null;

@@ -1,9 +1,9 @@
 // The form that describes the figure.
 
 import { html, nothing, type TemplateResult } from 'lit';
+import type { Scenario } from '../../src/analysis/index.js';
 import type { Language } from '../../src/i18n/index.js';
-import { VIEWS } from '../../src/model/figure/figure.js';
-import type { Scenario } from '../../src/model/index.js';
+import { VIEWS } from '../../src/scenario/presentation/figure.js';
 import { CHAPTERS, CONTRASTS, type Titles } from '../experiments.js';
 import { allowFields } from './allow-fields.js';
 import { annotationFields, editsOf } from './annotation-fields.js';

@@ -2,10 +2,10 @@
 
 import { html, nothing, render } from 'lit';
 import '../../src/raft-playground.js';
+import type { Scenario } from '../../src/analysis/index.js';
 import type { Language } from '../../src/i18n/index.js';
-import type { Scenario } from '../../src/model/index.js';
 import type { Omission } from '../../src/publish/captions/auto-captions.js';
-import { scenarioJson } from '../../src/state/sources/scenarios.js';
+import { scenarioJson } from '../../src/store/sources/scenarios.js';
 import { download } from '../../src/util/download.js';
 import { fileName } from '../../src/util/file-name.js';
 import { randomId } from '../../src/util/random-id.js';

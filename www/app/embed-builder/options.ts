@@ -1,6 +1,6 @@
 // The options `show` and `rest` of a figure, and when the page adds the view `title` by itself.
 
-import { excludedBy, VIEWS } from '../../src/model/figure/figure.js';
+import { excludedBy, VIEWS } from '../../src/scenario/presentation/figure.js';
 import type { Attributes, Choices } from './choices.js';
 
 /** As the value of `rest`: the figure opens at its start. */

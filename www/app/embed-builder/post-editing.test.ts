@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Cluster } from '../../src/engine.js';
-import { momentAt } from '../../src/model/figure/story.js';
 import { withPlaced } from '../../src/publish/captions/annotations.js';
-import type { Source } from '../../src/state/sources/source.js';
-import { buildStory, captionMoments, pacedRun } from '../../src/state/story/story.js';
-import { markOutdatedSteps } from '../../src/state/story/story-pictures.js';
-import { readingMs, StoryPlayer } from '../../src/state/story/story-player.js';
+import { momentAt } from '../../src/scenario/presentation/story.js';
+import type { Source } from '../../src/store/sources/source.js';
+import { buildStory, captionMoments, pacedRun } from '../../src/store/story/story.js';
+import { markOutdatedSteps } from '../../src/store/story/story-pictures.js';
+import { readingMs, StoryPlayer } from '../../src/store/story/story-player.js';
 import { fixture } from '../../testing/examples.js';
 import { openCluster } from '../../testing/open-cluster.js';
 import { stepInRun } from './annotated-scenario.js';

@@ -1,13 +1,13 @@
 // The live figure of the builder, and what the form and the code need to know about it.
 
+import type { Scenario } from '../../src/analysis/index.js';
 import { figureOf } from '../../src/element/attributes.js';
 import type { Language } from '../../src/i18n/index.js';
-import type { Scenario } from '../../src/model/index.js';
-import { momentsOfLines, withoutOption } from '../../src/model/text-form/editing.js';
 import { checkPlayable } from '../../src/moves/check.js';
 import type { Caption } from '../../src/publish/captions/annotations.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { linesOf } from '../../src/state/sources/source.js';
+import { momentsOfLines, withoutOption } from '../../src/scenario/text-form/editing.js';
+import { linesOf } from '../../src/store/sources/source.js';
 import { exposeAsRaft } from '../console.js';
 import { createFigure, type Figure } from '../embed/figure.js';
 import { type AllowRefusal, refusalOf } from './allow-fields.js';

@@ -1,13 +1,13 @@
 // Random actions with Undo, Redo, Rewind and branches. Each write has a value of its own, so a value shows what has leaked.
 
 import { expect, test, vi } from 'vitest';
-import { Random } from '../../src/course/exercises/random.js';
+import { Random } from '../../../course/challenges/exercises/random.js';
 import { decodeLink } from '../../src/engine/formats/link.js';
 import { Cluster, STATUS } from '../../src/engine.js';
-import { COMMANDS } from '../../src/state/commands.js';
-import { addressOf as sandboxLink } from '../../src/state/sharing/addresses.js';
-import { embeddedLink, embedHtml, postUrl } from '../../src/state/sharing/embedding.js';
-import type { Store } from '../../src/state/store.js';
+import { COMMANDS } from '../../src/store/commands/handlers.js';
+import { addressOf as sandboxLink } from '../../src/store/sharing/addresses.js';
+import { embeddedLink, embedHtml, postUrl } from '../../src/store/sharing/embedding.js';
+import type { Store } from '../../src/store/store.js';
 import { openSandbox, play, reload, runOf, stepOf } from '../../testing/sandbox-store.js';
 import { seedsUpTo, sized } from '../../testing/sized.js';
 import { addressOf, type Choices, choicesFor, figureOf, withCaptions } from './choices.js';

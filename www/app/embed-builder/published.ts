@@ -4,9 +4,9 @@
 // only the branch that is shown, up to that end. A text is published as it was typed.
 
 import type { Cluster } from '../../src/engine.js';
-import { type Position, timeIn } from '../../src/model/figure/story.js';
 import type { Caption } from '../../src/publish/captions/annotations.js';
-import { captionMoments, resolveMoment } from '../../src/state/story/story.js';
+import { type Position, timeIn } from '../../src/scenario/presentation/story.js';
+import { captionMoments, resolveMoment } from '../../src/store/story/story.js';
 import { stepInRun, withRun } from './annotated-scenario.js';
 import { addressOf, type BuiltFigure, type Choices, figureOf, sourceOf } from './choices.js';
 import { linkUntilNow } from './run-link.js';

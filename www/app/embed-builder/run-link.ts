@@ -2,8 +2,8 @@
 
 import type { Cluster, Scenario } from '../../src/engine.js';
 import { scenarioSoFar } from '../../src/moves/take-over.js';
-import { linkToRun } from '../../src/state/sharing/link-text.js';
-import { shownBranch } from '../../src/state/sharing/shown-branch.js';
+import { linkToRun } from '../../src/store/sharing/link-text.js';
+import { shownBranch } from '../../src/store/sharing/shown-branch.js';
 
 interface Recording {
   scenario: Scenario;

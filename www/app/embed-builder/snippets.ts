@@ -1,7 +1,7 @@
 // The code that the builder offers for a figure.
 
-import { isTextForm } from '../../src/model/text-form/detect.js';
-import { optionsIn } from '../../src/model/text-form/options.js';
+import { isTextForm } from '../../src/scenario/text-form/detect.js';
+import { optionsIn } from '../../src/scenario/text-form/options.js';
 import { escapeMarkup } from '../../src/util/escape.js';
 import { FOLLOW_PAGE, formatFigure } from '../embed/figure.js';
 import type { Appearance } from './appearance.js';

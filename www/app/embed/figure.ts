@@ -2,8 +2,8 @@
 
 import { RaftError } from '../../src/engine/error.js';
 import { closestName } from '../../src/engine/spelling.js';
-import { normalAttributes } from '../../src/model/figure/attribute-values.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import { normalAttributes } from '../../src/scenario/presentation/attribute-values.js';
 
 export interface Figure {
   /** Attributes of `<raft-playground>`. A flag has the empty string as its value. */

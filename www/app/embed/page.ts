@@ -2,8 +2,8 @@
 
 import '../../src/raft-playground.js';
 import { isFromFile } from '../../src/element/attributes.js';
-import { optionsIn, optionsInFile } from '../../src/model/text-form/options.js';
-import { peekText } from '../../src/state/sources/file-text.js';
+import { optionsIn, optionsInFile } from '../../src/scenario/text-form/options.js';
+import { peekText } from '../../src/store/sources/file-text.js';
 import { followElements } from '../console.js';
 import { createFigure, FOLLOW_PAGE, parseFigure } from './figure.js';
 import { mirrorColours, type PageColours } from './page-colours.js';

@@ -1,11 +1,11 @@
+import { staleReads } from '../../src/analysis/clients/stale-reads.js';
+import { isSafetyProperty } from '../../src/analysis/cluster/invariants.js';
+import type { Failure, Scenario } from '../../src/analysis/index.js';
 import type { ContrastCluster } from '../../src/engine/contrast.js';
 import { withoutPlace } from '../../src/engine/failure.js';
 import type { Cluster } from '../../src/engine.js';
 import { decimal } from '../../src/i18n/numbers.js';
-import { staleReads } from '../../src/model/clients/stale-reads.js';
-import { isSafetyProperty } from '../../src/model/cluster/invariants.js';
-import type { Failure, Scenario } from '../../src/model/index.js';
-import type { Readout } from '../../src/model/lessons/lesson.js';
+import type { Readout } from '../../src/scenario/lessons/lesson.js';
 import { all, one, t } from './dom.js';
 import type { Figure } from './figure.js';
 import { setValue, valueAt } from './patch.js';

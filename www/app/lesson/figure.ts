@@ -1,4 +1,4 @@
-import type { Failure, Scenario } from '../../src/model/index.js';
+import type { Failure, Scenario } from '../../src/analysis/index.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { isRuleOff, variantOf } from './address.js';
 

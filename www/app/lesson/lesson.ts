@@ -1,6 +1,6 @@
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import type { Store } from '../../src/state/store.js';
-import type { UiState } from '../../src/state/ui-state.js';
+import type { Store } from '../../src/store/store.js';
+import type { UiState } from '../../src/store/ui-state.js';
 import { markFinished } from '../progress.js';
 import { formatHash, isRuleOff, type Place, runOf, variantOf } from './address.js';
 import { Column, type LessonState } from './column.js';

@@ -1,8 +1,8 @@
 // The end of a pair of runs: the step that decides each, with its facts, its takeaway and the safety property that it violates.
 
-import { type ComparisonViews, comparisonViews } from '../../src/model/lessons/comparison-views.js';
-import type { Comparison } from '../../src/model/lessons/lesson.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import { type ComparisonViews, comparisonViews } from '../../src/scenario/lessons/comparison-views.js';
+import type { Comparison } from '../../src/scenario/lessons/lesson.js';
 import { isRuleOff, variantOf } from './address.js';
 import { create, language, one, t, textOf } from './dom.js';
 import type { Pair } from './pair.js';
@@ -110,7 +110,7 @@ const takeawayOf = (run: RunText, className: string): HTMLElement =>
 async function resultOf(still: RaftPlayground, step: number, { facts, highlight }: Comparison): Promise<Result | null> {
   if (highlight) still.highlight(highlight);
   const [{ factLine, factOf }, isShown] = await Promise.all([
-    import('../../src/model/lessons/comparison.js'),
+    import('../../src/scenario/lessons/comparison.js'),
     still.goTo(step),
   ]);
   const { cluster } = still;

@@ -1,4 +1,4 @@
-import type { Comparison } from '../../src/model/lessons/lesson.js';
+import type { Comparison } from '../../src/scenario/lessons/lesson.js';
 import { create, t } from './dom.js';
 import type { RunText } from './run-text.js';
 

@@ -1,6 +1,6 @@
 // Changes a scenario the way the sliders of a lesson do.
 
-import type { Scenario } from '../../src/model/index.js';
+import type { Scenario } from '../../src/analysis/index.js';
 
 type Container = Record<string, unknown>;
 

@@ -1,8 +1,8 @@
+import { isSafetyProperty, mainViolation, PAPER_PROPERTIES } from '../../src/analysis/cluster/invariants.js';
+import type { ViolationView } from '../../src/analysis/index.js';
 import type { Cluster } from '../../src/engine.js';
 import { loadStrings, withPanelWords } from '../../src/i18n/index.js';
-import { isSafetyProperty, mainViolation, PAPER_PROPERTIES } from '../../src/model/cluster/invariants.js';
-import type { ViolationView } from '../../src/model/index.js';
-import { anomalyOf } from '../../src/panels/violations/anomaly.js';
+import { anomalyOf } from '../../src/sandbox/violations/anomaly.js';
 import { language, t } from './dom.js';
 
 export interface Violation {

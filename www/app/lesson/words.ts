@@ -1,7 +1,7 @@
 // The words of a lesson page, for the build and for the page's script.
 
 import type { Language } from '../../src/i18n/index.js';
-import type { Readout } from '../../src/model/lessons/lesson.js';
+import type { Readout } from '../../src/scenario/lessons/lesson.js';
 
 const en = {
   site: 'Raft playground',

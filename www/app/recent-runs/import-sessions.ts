@@ -1,7 +1,7 @@
 // A session that is older than the list of recent runs holds the only copy of its runs. This copies them into the list.
 
-import type { StoredRun, StoredSession } from '../../src/state/session/session.js';
-import { readSessions } from '../../src/state/session/session-store.js';
+import type { StoredRun, StoredSession } from '../../src/store/session/session.js';
+import { readSessions } from '../../src/store/session/session-store.js';
 import { randomId } from '../../src/util/random-id.js';
 import { draftOf, type Entry } from './entry.js';
 import { readRecording } from './recording.js';

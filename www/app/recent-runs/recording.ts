@@ -1,10 +1,10 @@
 // Reads the actions of a stored run without replaying it.
 
+import type { Scenario } from '../../src/analysis/index.js';
 import type { Packed, RecordedAction } from '../../src/engine/formats/transcript.js';
-import type { Scenario } from '../../src/model/index.js';
-import type { Done } from '../../src/state/runs/undo-stack.js';
-import type { StoredRun } from '../../src/state/session/session.js';
-import { storedActions } from '../../src/state/session/stored-undo.js';
+import type { Done } from '../../src/store/runs/undo-stack.js';
+import type { StoredRun } from '../../src/store/session/session.js';
+import { storedActions } from '../../src/store/session/stored-undo.js';
 
 interface Recording {
   scenario: Scenario;

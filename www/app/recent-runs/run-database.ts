@@ -1,7 +1,7 @@
 import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
-import { Connection, withTimeout } from '../../src/state/session/connection.js';
-import type { StoredRun } from '../../src/state/session/session.js';
-import { replaceBlobs } from '../../src/state/session/session-store.js';
+import { Connection, withTimeout } from '../../src/store/session/connection.js';
+import type { StoredRun } from '../../src/store/session/session.js';
+import { replaceBlobs } from '../../src/store/session/session-store.js';
 import { isTime } from '../age.js';
 import { firstKey } from './entry.js';
 import type { Summary } from './summary.js';

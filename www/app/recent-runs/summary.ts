@@ -1,10 +1,10 @@
 // What the list says about a run. It is stored apart from the run, so that listing reads no run.
 
+import type { Scenario, Words } from '../../src/analysis/index.js';
+import { type MembershipGoal, readGoalNote, servesGoal } from '../../src/analysis/membership-request.js';
 import type { RecordedAction } from '../../src/engine/formats/transcript.js';
 import type { Cluster } from '../../src/engine.js';
 import type { Language } from '../../src/i18n/index.js';
-import type { Scenario, Words } from '../../src/model/index.js';
-import { type MembershipGoal, readGoalNote, servesGoal } from '../../src/model/membership-request.js';
 import { graphemes } from '../../src/util/graphemes.js';
 import { describeAge, isTime } from '../age.js';
 import { STRINGS } from './strings.js';

@@ -1,6 +1,6 @@
 // Ranks the article, the lessons and the glossary's terms for a query in either language.
 
-import type { Bilingual } from '../../src/model/lessons/lesson.js';
+import type { Bilingual } from '../../src/scenario/lessons/lesson.js';
 import { conceptsOf } from './concepts.js';
 import { Relevance } from './relevance.js';
 import { createSpelling } from './spelling.js';

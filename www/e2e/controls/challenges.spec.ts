@@ -2,10 +2,10 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { Attempt, type Challenge, checkedChallenge, encodeMoves } from '../../../course/challenges/index.js';
+import { moveText } from '../../../course/challenges/views/text.js';
 import { readPuzzle, readTask } from '../../../tools/scripts/site/challenge-files.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
-import { Attempt, type Challenge, checkedChallenge, encodeMoves } from '../../src/course/challenge/index.js';
-import { moveText } from '../../src/course/challenge/views/text.js';
 import { en } from '../../src/i18n/en/index.js';
 import { watchControls } from '../support/control-probe.js';
 import { useSite, type VisitOptions } from '../support/harness.js';

@@ -2,14 +2,14 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { hashOf, packCode } from '../../app/build/address.js';
-import { describeAction } from '../../src/course/grader/actions.js';
-import { failureFile } from '../../src/course/grader/failure-file.js';
-import { grade } from '../../src/course/grader/grade.js';
-import { plantedBug } from '../../src/course/grader/testing/bugs.js';
-import { edited, STARTER, solution } from '../../src/course/grader/testing/sources.js';
-import { testsOf } from '../../src/course/grader/tests.js';
-import type { Failure } from '../../src/course/grader/types.js';
+import { describeAction } from '../../../course/grader/actions.js';
+import { failureFile } from '../../../course/grader/failure-file.js';
+import { grade } from '../../../course/grader/grade.js';
+import { plantedBug } from '../../../course/grader/testing/bugs.js';
+import { edited, STARTER, solution } from '../../../course/grader/testing/sources.js';
+import { testsOf } from '../../../course/grader/tests.js';
+import type { Failure } from '../../../course/grader/types.js';
+import { hashOf, packCode } from '../../app/grader/address.js';
 import { faults } from '../support/axe.js';
 import { chooseFile, openBuild, openCode, runTests, shownCode } from '../support/build-page.js';
 import { selectedText } from '../support/element.js';

@@ -2,10 +2,10 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { grade } from '../../src/course/grader/grade.js';
-import { plantedBug } from '../../src/course/grader/testing/bugs.js';
-import { edited, solution } from '../../src/course/grader/testing/sources.js';
-import type { Failure, Stage } from '../../src/course/grader/types.js';
+import { grade } from '../../../course/grader/grade.js';
+import { plantedBug } from '../../../course/grader/testing/bugs.js';
+import { edited, solution } from '../../../course/grader/testing/sources.js';
+import type { Failure, Stage } from '../../../course/grader/types.js';
 import { useSite } from '../support/harness.js';
 import { consoleLines, openView, visitBuild } from './build-stage.js';
 import { debugWorker } from './worker-debugger.js';

@@ -1,7 +1,7 @@
 // Drives the cluster of build.html.
 
 import type { Page } from 'playwright-core';
-import type { Stage } from '../../src/course/grader/types.js';
+import type { Stage } from '../../../course/grader/types.js';
 import { openCode } from '../support/build-page.js';
 import type { Site, Visit, VisitOptions } from '../support/harness.js';
 

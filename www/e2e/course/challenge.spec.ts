@@ -2,9 +2,9 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { encodeMoves, type Move } from '../../src/course/challenge/index.js';
+import { encodeMoves, type Move } from '../../../course/challenges/index.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import type { PlaygroundEvents } from '../../src/state/runs/run-monitor.js';
+import type { PlaygroundEvents } from '../../src/store/runs/run-monitor.js';
 import { faults } from '../support/axe.js';
 import { selectedText } from '../support/element.js';
 import { useSite, type VisitOptions } from '../support/harness.js';

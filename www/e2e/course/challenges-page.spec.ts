@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { checkedChallenge, decodeMoves, encodeMoves } from '../../../course/challenges/index.js';
 import { at } from '../../../tools/scripts/build/paths.mjs';
 import { readPuzzles, readTask } from '../../../tools/scripts/site/challenge-files.mjs';
 import { learnPath } from '../../../tools/scripts/site/page.mjs';
 import { POLICY } from '../../../tools/scripts/site/policy.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
-import { checkedChallenge, decodeMoves, encodeMoves } from '../../src/course/challenge/index.js';
-import { plainText } from '../../src/model/lessons/lesson.js';
+import { plainText } from '../../src/scenario/lessons/lesson.js';
 import { faults } from '../support/axe.js';
 import { useSite } from '../support/harness.js';
 import { chooseLanguage } from '../support/site-bar.js';
@@ -100,7 +100,7 @@ test("an author's file opens and survives a reload, and a broken one names its l
   const { page } = await site.visit('challenges.html');
   const open = (text: string) =>
     page.setInputFiles('.own input', { name: 'mine.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) });
-  const file = readFileSync(at('content/challenges', `${puzzle.id}.yaml`), 'utf8');
+  const file = readFileSync(at('course/content/challenges', `${puzzle.id}.yaml`), 'utf8');
   await open('#'.repeat(100_001));
   await page.getByText('mine.yaml is larger than 100 kB').waitFor();
 

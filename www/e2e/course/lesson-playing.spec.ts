@@ -6,8 +6,8 @@ import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
 import { learnPath } from '../../../tools/scripts/site/page.mjs';
 import { formatHash } from '../../app/lesson/address.js';
 import type { Language } from '../../src/i18n/index.js';
-import { type Lesson, plainText } from '../../src/model/lessons/lesson.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import { type Lesson, plainText } from '../../src/scenario/lessons/lesson.js';
 import { useSite } from '../support/harness.js';
 
 const site = useSite();

@@ -7,8 +7,9 @@ import { readCurriculum } from '../../../tools/scripts/site/course.mjs';
 import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
 import { learnPath } from '../../../tools/scripts/site/page.mjs';
 import { WORDS } from '../../app/lesson/words.js';
+import type { Scenario } from '../../src/analysis/index.js';
 import type { Language } from '../../src/i18n/index.js';
-import type { Scenario } from '../../src/model/index.js';
+import type { RaftPlayground } from '../../src/raft-playground.js';
 import {
   type Bilingual,
   type Lesson,
@@ -16,8 +17,7 @@ import {
   plainText,
   type Readout,
   versusOf,
-} from '../../src/model/lessons/lesson.js';
-import type { RaftPlayground } from '../../src/raft-playground.js';
+} from '../../src/scenario/lessons/lesson.js';
 import { faults } from '../support/axe.js';
 import { isHint, useSite, type VisitOptions } from '../support/harness.js';
 

@@ -2,13 +2,13 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { Attempt, type Challenge, checkedChallenge } from '../../../course/challenges/index.js';
+import { isSameMove } from '../../../course/challenges/patterns.js';
+import { barMoves, serversOf } from '../../../course/challenges/views/places.js';
+import { moveText } from '../../../course/challenges/views/text.js';
 import { readPuzzle, readPuzzles, readTask } from '../../../tools/scripts/site/challenge-files.mjs';
 import { readPath } from '../../../tools/scripts/site/path.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
-import { Attempt, type Challenge, checkedChallenge } from '../../src/course/challenge/index.js';
-import { isSameMove } from '../../src/course/challenge/patterns.js';
-import { barMoves, serversOf } from '../../src/course/challenge/views/places.js';
-import { moveText } from '../../src/course/challenge/views/text.js';
 import { en } from '../../src/i18n/en/index.js';
 import { faults } from '../support/axe.js';
 import { useSite } from '../support/harness.js';

@@ -3,8 +3,8 @@
 import type { Page } from 'playwright-core';
 import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
 import { formatHash, type Place } from '../../app/lesson/address.js';
-import type { Lesson } from '../../src/model/lessons/lesson.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import type { Lesson } from '../../src/scenario/lessons/lesson.js';
 import { WAIT_MS } from '../../testing/time-limits.js';
 import { unreadable } from './readable.js';
 import { type Needs, offScreen } from './readable-step.js';

@@ -2,13 +2,13 @@
 
 import type { Locator } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { checkedChallenge, encodeMoves } from '../../../course/challenges/index.js';
 import { readTask } from '../../../tools/scripts/site/challenge-files.mjs';
 import { readCurriculum } from '../../../tools/scripts/site/course.mjs';
 import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
 import { learnPath } from '../../../tools/scripts/site/page.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
-import { checkedChallenge, encodeMoves } from '../../src/course/challenge/index.js';
-import type { Lesson } from '../../src/model/lessons/lesson.js';
+import type { Lesson } from '../../src/scenario/lessons/lesson.js';
 import { useSite } from '../support/harness.js';
 import { walkLesson } from './readable-walk.js';
 

@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import type { Paused } from '../devtools/debugger.js';
+import type { Paused } from '../debugger/debugger.js';
 
 export interface WorkerDebugger {
   send(method: string, params?: object): Promise<Record<string, unknown>>;

@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { randomOf } from '../../src/course/grader/simulation/random.js';
+import { randomOf } from '../../../course/grader/simulation/random.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { storageOf, visitWithStorage } from '../releases/released-storage.js';
 import { ready } from '../support/element.js';

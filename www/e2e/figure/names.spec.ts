@@ -2,9 +2,9 @@
 
 import type { Locator } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { type Display, withDisplayLink } from '../../src/model/figure/display.js';
-import { VIEWS as ALL_VIEWS } from '../../src/model/figure/figure.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import { type Display, withDisplayLink } from '../../src/scenario/presentation/display.js';
+import { VIEWS as ALL_VIEWS } from '../../src/scenario/presentation/figure.js';
 import { drawn, ready } from '../support/element.js';
 import { useSite, type VisitOptions } from '../support/harness.js';
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
 import { Cluster } from '../../src/engine.js';
-import { record } from '../../src/model/recorded/record.js';
+import { record } from '../../src/scenario/recorded/record.js';
 import { openPanel, position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { keeps } from '../support/kept.js';

@@ -2,11 +2,11 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import type { EventView } from '../../src/model/index.js';
-import { Axis } from '../../src/panels/diagram/axis.js';
-import { Geometry } from '../../src/panels/diagram/geometry.js';
-import { History } from '../../src/panels/diagram/history.js';
-import { fitted } from '../../src/panels/diagram/viewport.js';
+import type { EventView } from '../../src/analysis/index.js';
+import { Axis } from '../../src/views/diagram/axis.js';
+import { Geometry } from '../../src/views/diagram/geometry.js';
+import { History } from '../../src/views/diagram/history.js';
+import { fitted } from '../../src/views/diagram/viewport.js';
 import { faults } from '../support/axe.js';
 import { drawn, openLayout, openPanel, position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';

@@ -1,9 +1,9 @@
 // On a phone, the result of a tap and the controls that continue from it are on the screen.
 
 import { expect, test } from 'vitest';
+import { checkedChallenge, encodeMoves } from '../../../course/challenges/index.js';
 import { readPuzzle } from '../../../tools/scripts/site/challenge-files.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
-import { checkedChallenge, encodeMoves } from '../../src/course/challenge/index.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { isInView, openRequestForm, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 import { raftSim, root } from '../../../tools/scripts/build/paths.mjs';
 import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
-import { plainText } from '../../src/model/lessons/lesson.js';
+import { plainText } from '../../src/scenario/lessons/lesson.js';
 import { holdBack, playToTheEnd, position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 

@@ -6,9 +6,9 @@ import { expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
 import { manualPages } from '../../../tools/scripts/docs/pages.mjs';
 import { linksOf } from '../../../tools/scripts/docs/source.mjs';
-import * as build from '../../src/build.js';
 import { INVARIANTS } from '../../src/engine/catalog/names.js';
 import * as engine from '../../src/engine.js';
+import * as build from '../../src/grader.js';
 import { faults } from '../support/axe.js';
 import { useSite } from '../support/harness.js';
 
@@ -144,7 +144,7 @@ test('the references are complete', { tags: 'quick' }, async () => {
       [...tags].map(([, name = '']) => name),
     ),
   ).toEqual([]);
-  const learners = readFileSync(at('www/src/course/grader/interface.ts'), 'utf8').match(/(?<=^export \w+ )\w+/gm) ?? [];
+  const learners = readFileSync(at('course/grader/interface.ts'), 'utf8').match(/(?<=^export \w+ )\w+/gm) ?? [];
   expect(missing('api-build.html', [...Object.keys(build), ...learners])).toEqual([]);
   expect(missing('scenario-format.html', types)).toEqual([]);
   // An inherited field has its own type, not the type parameter of its base.

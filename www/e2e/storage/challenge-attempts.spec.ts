@@ -2,10 +2,10 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { encodeMoves } from '../../../course/challenges/index.js';
 import { learnPath } from '../../../tools/scripts/site/page.mjs';
 import { challengeHash } from '../../app/challenges/address.js';
 import type { Attempt } from '../../app/challenges/attempts.js';
-import { encodeMoves } from '../../src/course/challenge/index.js';
 import { faults } from '../support/axe.js';
 import { useSite } from '../support/harness.js';
 import { chooseLanguage, followBarLink } from '../support/site-bar.js';

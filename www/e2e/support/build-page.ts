@@ -1,7 +1,7 @@
 // Drives build.html.
 
 import type { Page } from 'playwright-core';
-import type { Stage } from '../../src/course/grader/types.js';
+import type { Stage } from '../../../course/grader/types.js';
 import type { Site, Visit, VisitOptions } from './harness.js';
 
 export interface BuildOptions extends VisitOptions {

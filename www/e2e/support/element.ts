@@ -1,8 +1,8 @@
 // What the tests ask of the element on a page: its real parts, found as a reader finds them.
 
 import type { Locator, Page } from 'playwright-core';
-import { findTab, type Layout, layoutOf } from '../../src/model/tabs.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import { findTab, type Layout, layoutOf } from '../../src/store/tabs.js';
 import { followBarLink } from './site-bar.js';
 
 export interface Position {

@@ -2,7 +2,7 @@
 
 import type { BrowserContext, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { Random } from '../../src/course/exercises/random.js';
+import { Random } from '../../../course/challenges/exercises/random.js';
 import { watch } from '../support/harness.js';
 import { type Field, Model } from './model.js';
 import { arrive, shownPiece } from './pages.js';

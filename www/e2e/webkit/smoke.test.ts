@@ -1,10 +1,10 @@
 // One path through each main page in WebKitGTK, with the places where WebKit differs from the other engines.
 
 import { beforeAll, describe, expect, test } from 'vitest';
+import { edited, STARTER, solution } from '../../../course/grader/testing/sources.js';
 import { serveSite } from '../../../tools/scripts/build/site.mjs';
 import { fiveMinutesPath } from '../../../tools/scripts/site/page.mjs';
-import { hashOf, packCode, parseHash, unpackCode } from '../../app/build/address.js';
-import { edited, STARTER, solution } from '../../src/course/grader/testing/sources.js';
+import { hashOf, packCode, parseHash, unpackCode } from '../../app/grader/address.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { useWebKit } from './driver.js';
 

@@ -1,12 +1,12 @@
-import type { FigureOptions } from '../model/figure/figure.js';
-import type { Player } from '../state/playback/player.js';
-import { Requests, type RequestToken } from '../state/runs/requests.js';
-import type { Notify } from '../state/runs/run-monitor.js';
-import type { Source } from '../state/sources/source.js';
+import type { Playground, PlaygroundOptions } from '../figure/layout/playground.js';
+import type { FigureOptions } from '../scenario/presentation/figure.js';
+import type { Kit } from '../shell/look.js';
+import type { Player } from '../store/playback/player.js';
+import { Requests, type RequestToken } from '../store/runs/requests.js';
+import type { Notify } from '../store/runs/run-monitor.js';
+import type { Source } from '../store/sources/source.js';
 import { canRender } from '../ui/sheet.js';
 import { isFromFile, languageOf, speedOf } from './attributes.js';
-import type { Kit } from './shell/look.js';
-import type { Playground, PlaygroundOptions } from './shell/playground.js';
 
 interface ShellModule {
   loadKit(language: string): Promise<Kit>;

@@ -1,4 +1,4 @@
-import type { Store } from '../state/store.js';
+import type { Store } from '../store/store.js';
 
 /**
  * Remembers the last tap on a server in the poster, until the figure has loaded and can make that move. The tap targets

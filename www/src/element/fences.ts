@@ -1,6 +1,6 @@
 // Shows fenced `raft` code blocks as figures. A framework may own the blocks, so they are hidden, and never moved or removed.
 
-import { optionsIn } from '../model/text-form/options.js';
+import { optionsIn } from '../scenario/text-form/options.js';
 import {
   findBox,
   findInsertionPoint,

@@ -22,7 +22,7 @@ function preloadRecorded(element: Element, isChinese: boolean): void {
     void Promise.allSettled(importViewChunks().concat(element.hasAttribute('allow') ? importMoveChunks() : []));
   void Promise.allSettled([
     needsNoApplication(element) && (isChinese ? import('../i18n/zh/core.js') : import('../i18n/en/core.js')),
-    import('../state/sources/built-in-runs.js').then(({ packedRun }) => {
+    import('../store/sources/built-in-runs.js').then(({ packedRun }) => {
       const source = sourceOf(element, undefined);
       return source.recorded ? undefined : packedRun(source);
     }),
@@ -39,13 +39,13 @@ function preloadEngine(element: Element, isChinese: boolean): void {
   void Promise.allSettled([
     import('../engine/loading/module.js').then(({ completeEngine }) => completeEngine()),
     isChinese && import('../i18n/zh/index.js'),
-    isLink && import('../state/sharing/link-text.js'),
-    !isLink && script !== undefined && !script.startsWith('{') && import('../model/text-form/index.js'),
+    isLink && import('../store/sharing/link-text.js'),
+    !isLink && script !== undefined && !script.startsWith('{') && import('../scenario/text-form/index.js'),
     // A script without captions is looked up among the lessons.
     (script === undefined ? scenario !== null || isLink : !/^\s*>/m.test(script)) &&
-      import('../state/story/lesson-story.js'),
+      import('../store/story/lesson-story.js'),
     scenario !== null &&
-      import('../state/sources/scenarios.js').then(({ scenarioJson, lessonOf }) =>
+      import('../store/sources/scenarios.js').then(({ scenarioJson, lessonOf }) =>
         Promise.allSettled([lessonOf(scenario), Promise.resolve(scenario).then(scenarioJson)]),
       ),
   ]);

@@ -1,7 +1,7 @@
 // If Markdown puts an element's end tag into a paragraph, browsers ignore that tag. The element then holds that paragraph,
 // which is empty or has the fallback, and the rest of the post.
 
-import { CHILD_SCRIPT } from '../model/figure/script-in-place.js';
+import { CHILD_SCRIPT } from '../scenario/presentation/script-in-place.js';
 
 const AFTER_EMPTY = ':scope > p:empty ~ *';
 const AFTER_FALLBACK = ':scope > :is(p ~ :is(h1, h2, h3), script + p:has(> img, > a) ~ p)';

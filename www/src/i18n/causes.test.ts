@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Action } from '../analysis/index.js';
 import { INVARIANTS } from '../engine/catalog/names.js';
 import { Cluster } from '../engine.js';
-import type { Action } from '../model/index.js';
 import { en } from './en/index.js';
 import { zh } from './zh/index.js';
 

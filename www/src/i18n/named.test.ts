@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { listFolder } from '../../../tools/scripts/build/folders.mjs';
+import type { EventPayload } from '../analysis/index.js';
 import { Cluster } from '../engine.js';
-import type { EventPayload } from '../model/index.js';
 import { en } from './en/index.js';
 import { withPanelWords } from './index.js';
 import { withNames } from './named.js';

@@ -1,6 +1,6 @@
 // Puts an author's names into every sentence of a language. The sentences themselves always say `S2`.
 
-import type { Display } from '../model/figure/display.js';
+import type { Display } from '../scenario/presentation/display.js';
 import type { CoreStrings, Strings } from './index.js';
 
 /** A server, or a range of them as `ranges` writes it. */

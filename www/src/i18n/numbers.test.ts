@@ -1,9 +1,9 @@
 // Numbers are written as `Intl` writes them.
 
 import { expect, test } from 'vitest';
-import { metrics as en } from './en/panels/metrics.js';
+import { metrics as en } from './en/features/metrics.js';
 import { decimal, tenths } from './numbers.js';
-import { metrics as zh } from './zh/panels/metrics.js';
+import { metrics as zh } from './zh/features/metrics.js';
 
 const FIVES = Array.from({ length: 200 }, (_, i) => [i * 37 + 0.05, i * 37 + 0.0005]).flat();
 const NUMBERS = [

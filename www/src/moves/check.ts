@@ -1,5 +1,5 @@
 import { hasLink, type Run } from '../engine/run.js';
-import { allowError } from '../model/figure/allow.js';
+import { allowError } from '../scenario/presentation/allow.js';
 
 /** Throws unless a reader can make moves in this run. */
 export function checkPlayable(run: Run): void {

@@ -3,7 +3,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
 import { Cluster } from '../engine.js';
-import { idleClient } from '../model/clients/idle-client.js';
+import { idleClient } from './idle-client.js';
 import { makeMove } from './play.js';
 
 async function withTwoLeaders(servers: string, write = 'write x = 1'): Promise<Cluster> {

@@ -1,10 +1,10 @@
 // The moves of a playable figure, and when each can be made. It needs no engine.
 
+import { hasMajorityRule } from '../analysis/cluster/majority.js';
+import { type Action, type Frame, type FrameServer, isSpare, leaderOf } from '../analysis/index.js';
+import { isUp } from '../analysis/reach/connectivity.js';
 import type { Cluster } from '../engine/cluster.js';
 import { MEMBER, STATUS } from '../engine/frame.js';
-import { hasMajorityRule } from '../model/cluster/majority.js';
-import { type Action, type Frame, type FrameServer, isSpare, leaderOf } from '../model/index.js';
-import { isUp } from '../model/reach/connectivity.js';
 
 export type ServerMove = 'crash' | 'restart' | 'resume';
 export type ButtonMove = 'write' | 'read' | 'partition' | 'heal' | 'snapshot';

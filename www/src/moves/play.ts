@@ -1,14 +1,14 @@
 // Turns a move into actions of the engine, and runs the cluster until it has settled.
 
+import { recentOperations } from '../analysis/clients/requests.js';
+import { isMember, isVoter } from '../analysis/cluster/configurations.js';
+import { longestTimeoutMs } from '../analysis/cluster/timeouts.js';
+import type { Action, FrameServer, Scenario } from '../analysis/index.js';
+import { Connectivity, isCandidate, isUp, type QuorumRules, quorumRulesOf } from '../analysis/reach/connectivity.js';
 import type { Cluster } from '../engine/cluster.js';
 import { RaftError } from '../engine/error.js';
 import { MESSAGE_KIND } from '../engine/frame.js';
-import { clientName } from '../model/clients/client-name.js';
-import { recentOperations } from '../model/clients/requests.js';
-import { isMember, isVoter } from '../model/cluster/configurations.js';
-import { longestTimeoutMs } from '../model/cluster/timeouts.js';
-import type { Action, FrameServer, Scenario } from '../model/index.js';
-import { Connectivity, isCandidate, isUp, type QuorumRules, quorumRulesOf } from '../model/reach/connectivity.js';
+import { clientName } from '../scenario/presentation/client-name.js';
 import { type BuiltInRequest, canCompact, partitionOf } from './offer.js';
 import type { UserMove } from './user-move.js';
 

@@ -1,14 +1,14 @@
 // Authors' buttons. `; ` separates the commands of a button, and ` / ` the lines of a text.
 
 import { expect, onTestFinished, test } from 'vitest';
+import { Random } from '../../../course/challenges/exercises/random.js';
 import { openCluster } from '../../testing/open-cluster.js';
 import { testSample } from '../../testing/sample.js';
 import { seedsUpTo, sized } from '../../testing/sized.js';
-import { Random } from '../course/exercises/random.js';
+import { isSpare } from '../analysis/index.js';
 import type { Cluster } from '../engine.js';
 import { en } from '../i18n/en/index.js';
 import { zh } from '../i18n/zh/index.js';
-import { isSpare } from '../model/index.js';
 import { narratePress } from '../narration/moves/button-press.js';
 import { narrate, type UserMove } from '../narration/moves/narrate.js';
 import { moveOn } from './offer.js';

@@ -1,27 +1,27 @@
 // Runs the commands of an author's button on the reader's cluster. Only a figure with buttons loads this module and the
 // parser that it imports.
 
+import { isMember } from '../analysis/cluster/configurations.js';
+import { longestTimeoutMs } from '../analysis/cluster/timeouts.js';
+import type { Action, FrameServer } from '../analysis/index.js';
+import { NOTE_PREFIX } from '../analysis/move-notes.js';
+import { Connectivity, isUp } from '../analysis/reach/connectivity.js';
 import { lastPartitionMs } from '../engine/actions/partition.js';
 import type { Cluster } from '../engine/cluster.js';
 import { ROLE, STATUS } from '../engine/frame.js';
-import { isMember } from '../model/cluster/configurations.js';
-import { longestTimeoutMs } from '../model/cluster/timeouts.js';
-import { displayOf } from '../model/figure/display.js';
-import type { Action, FrameServer } from '../model/index.js';
-import { NOTE_PREFIX } from '../model/move-notes.js';
-import { Connectivity, isUp } from '../model/reach/connectivity.js';
+import { displayOf } from '../scenario/presentation/display.js';
 import {
   type LinkAction,
   linkAction,
   partitionActions,
   reconnectActions,
   requestAction,
-} from '../model/text-form/actions.js';
-import { buttonsIn } from '../model/text-form/parser/button-line.js';
-import type { Server } from '../model/text-form/parser/line.js';
-import { parseButton } from '../model/text-form/parser/parse.js';
-import type { Button, ButtonCommand, SimpleWait } from '../model/text-form/script.js';
-import { MAX_ELECTIONS } from '../model/text-form/timing.js';
+} from '../scenario/text-form/actions.js';
+import { buttonsIn } from '../scenario/text-form/parser/button-line.js';
+import type { Server } from '../scenario/text-form/parser/line.js';
+import { parseButton } from '../scenario/text-form/parser/parse.js';
+import type { Button, ButtonCommand, SimpleWait } from '../scenario/text-form/script.js';
+import { MAX_ELECTIONS } from '../scenario/text-form/timing.js';
 import { canCompact } from './offer.js';
 import { attempt, settle } from './play.js';
 import { changesNothing, type UserMove } from './user-move.js';

@@ -3,9 +3,9 @@
 import type { RecordedAction } from '../engine/formats/transcript.js';
 import { can, type Run } from '../engine/run.js';
 import { Cluster, type Scenario } from '../engine.js';
-import { displayOf, withDisplay } from '../model/figure/display.js';
-import type { Position } from '../model/figure/story.js';
-import type { RecordedRun } from '../model/recorded/recorded-run.js';
+import { displayOf, withDisplay } from '../scenario/presentation/display.js';
+import type { Position } from '../scenario/presentation/story.js';
+import type { RecordedRun } from '../scenario/recorded/recorded-run.js';
 
 interface SavedBranches {
   branches: { parent?: number; forkStep?: number; actions?: RecordedAction[] }[];

@@ -1,11 +1,11 @@
 // Defines a user's move, and the cluster just before it.
 
+import type { Configuration } from '../analysis/cluster/configurations.js';
+import { stateAt } from '../analysis/events/step-events.js';
+import type { Action, FrameServer } from '../analysis/index.js';
+import { Reach } from '../analysis/reach/reach.js';
 import type { Refusal } from '../engine/catalog/types.js';
 import type { Run } from '../engine/run.js';
-import type { Configuration } from '../model/cluster/configurations.js';
-import { stateAt } from '../model/events/step-events.js';
-import type { Action, FrameServer } from '../model/index.js';
-import { Reach } from '../model/reach/reach.js';
 
 /** One or more actions of the same type that the user has made at once. */
 export interface UserMove {

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
-import { explainMessage } from '../element/explanations/explain.js';
-import { emptyChunksIn } from '../model/cluster/empty-chunks.js';
-import { drawRows } from '../panels/rows/rows.js';
+import { emptyChunksIn } from '../analysis/cluster/empty-chunks.js';
+import { explainMessage } from '../shell/explanations/explain.js';
+import { drawRows } from '../views/rows/rows.js';
 import { record } from './markdown/recorder.js';
 import { stillAt } from './picture/picture.js';
 import { LIGHT } from './poster/colours.js';

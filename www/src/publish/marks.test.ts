@@ -2,12 +2,12 @@
 
 import { expect, test } from 'vitest';
 import { textOf } from '../../testing/membership-scenes.js';
+import { drawnServers, readMembership } from '../analysis/cluster/membership.js';
 import { Cluster } from '../engine.js';
 import { en } from '../i18n/en/index.js';
 import { withPanelWords } from '../i18n/index.js';
 import { zh } from '../i18n/zh/index.js';
-import { drawnServers, readMembership } from '../model/cluster/membership.js';
-import { serverNotes } from '../panels/inspector/notes.js';
+import { serverNotes } from '../sandbox/inspector/notes.js';
 import { compile, record } from './markdown/recorder.js';
 import { stillAt } from './picture/picture.js';
 import { figureLogs } from './poster/logs/logs.js';

@@ -1,14 +1,14 @@
 // What the rows and the ring draw for `note` and `hide`. ` / ` separates lines.
 
 import { describe, expect, test } from 'vitest';
-import { displayOf } from '../model/figure/display.js';
-import { layOutStep } from '../panels/rows/layout/step.js';
-import { drawRows, rowsHeight } from '../panels/rows/rows.js';
-import { fullHeight, minimumSize } from '../panels/stage/geometry/geometry.js';
-import { noteRoomPx } from '../panels/stage/labels/note-lane.js';
-import { distanceTo, overlap } from '../panels/stage/labels/placement.js';
+import { displayOf } from '../scenario/presentation/display.js';
 import type { Mark, TextMark } from '../ui/graphics/marks.js';
 import { measure } from '../ui/graphics/text.js';
+import { fullHeight, minimumSize } from '../views/ring/geometry/geometry.js';
+import { noteRoomPx } from '../views/ring/labels/note-lane.js';
+import { distanceTo, overlap } from '../views/ring/labels/placement.js';
+import { layOutStep } from '../views/rows/layout/step.js';
+import { drawRows, rowsHeight } from '../views/rows/rows.js';
 import { record } from './markdown/recorder.js';
 import { figureWarnings } from './markdown/warnings.js';
 import { pictureOf, stillAt } from './picture/picture.js';

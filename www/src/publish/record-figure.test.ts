@@ -1,7 +1,7 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { sourceKey } from '../model/recorded/figure-file.js';
-import { RecordedRun } from '../model/recorded/recorded-run.js';
+import { sourceKey } from '../scenario/recorded/figure-file.js';
+import { RecordedRun } from '../scenario/recorded/recorded-run.js';
 import { recordFigure, toDataUrl } from './record-figure.js';
 
 const TEXT = 'servers 3\nelect S1\n> S1 leads.\ncrash S1\n> S1 is down.';

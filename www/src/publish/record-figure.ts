@@ -2,21 +2,21 @@
 
 import { type Attributes, figureOf, sourceOf } from '../element/attributes.js';
 import { can } from '../engine/run.js';
-import { checkAllow } from '../model/figure/allow.js';
-import { normalValue } from '../model/figure/attribute-values.js';
-import { displayOf } from '../model/figure/display.js';
-import type { FigureOptions } from '../model/figure/figure.js';
-import { type FigureData, sourceKey } from '../model/recorded/figure-file.js';
-import { MAX_LENGTH, MAX_STEPS } from '../model/recorded/format.js';
-import { recordedError } from '../model/recorded/reasons.js';
-import { type RecordOptions, record } from '../model/recorded/record.js';
-import { optionsIn, optionsInFile } from '../model/text-form/options.js';
 import { checkPlayable } from '../moves/check.js';
-import { onlyTextForm } from '../state/sources/file-text.js';
-import { openSource, type Source } from '../state/sources/source.js';
-import { runAhead } from '../state/story/story.js';
+import { checkAllow } from '../scenario/presentation/allow.js';
+import { normalValue } from '../scenario/presentation/attribute-values.js';
+import { displayOf } from '../scenario/presentation/display.js';
+import type { FigureOptions } from '../scenario/presentation/figure.js';
+import { type FigureData, sourceKey } from '../scenario/recorded/figure-file.js';
+import { MAX_LENGTH, MAX_STEPS } from '../scenario/recorded/format.js';
+import { recordedError } from '../scenario/recorded/reasons.js';
+import { type RecordOptions, record } from '../scenario/recorded/record.js';
+import { optionsIn, optionsInFile } from '../scenario/text-form/options.js';
+import { onlyTextForm } from '../store/sources/file-text.js';
+import { openSource, type Source } from '../store/sources/source.js';
+import { runAhead } from '../store/story/story.js';
 
-export { toDataUrl } from '../model/recorded/figure-file.js';
+export { toDataUrl } from '../scenario/recorded/figure-file.js';
 
 export type FigureAttributes = Readonly<Record<string, string | undefined>>;
 

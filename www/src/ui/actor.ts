@@ -1,5 +1,5 @@
+import type { Selection } from '../analysis/index.js';
 import type { Run } from '../engine/run.js';
-import type { Selection } from '../model/index.js';
 import type { MenuContent } from './controls/menu.js';
 
 /** Supplies the menus and partitions of the stage for a run that cannot take actions. The page then carries out the user's moves itself. */

@@ -1,5 +1,5 @@
 import type { Strings } from '../i18n/index.js';
-import type { StackedRun } from '../state/ui-state.js';
+import type { StackedRun } from '../store/ui-state.js';
 
 /** The label of a button that returns to the run that was left last. */
 export function backLabel(stack: readonly StackedRun[], { runStack }: Strings): string {

@@ -1,8 +1,8 @@
 // How a server is drawn and named. The page and the pictures, the ring and the logs all use this description.
 
+import type { ClusterMembership, MemberStatus } from '../analysis/cluster/membership.js';
+import { appearance, type Frame, type FrameServer } from '../analysis/index.js';
 import type { CoreStrings } from '../i18n/index.js';
-import type { ClusterMembership, MemberStatus } from '../model/cluster/membership.js';
-import { appearance, type Frame, type FrameServer } from '../model/index.js';
 import type { Colour } from './graphics/palette.js';
 
 export interface ServerStanding extends MemberStatus {

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
+import { PAPER_PROPERTIES } from '../analysis/cluster/invariants.js';
+import type { EventView } from '../analysis/index.js';
 import type { PanelStrings } from '../i18n/index.js';
-import { PAPER_PROPERTIES } from '../model/cluster/invariants.js';
-import type { EventView } from '../model/index.js';
 
 /** The time, sentence and section reference of an event, as the content of a row styled by `event-list.css`. */
 export function eventText(t: PanelStrings, event: EventView): TemplateResult {

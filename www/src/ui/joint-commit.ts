@@ -1,7 +1,7 @@
+import { commitVoters, hasMajorityRule } from '../analysis/cluster/majority.js';
 import type { Run } from '../engine/run.js';
 import type { EventPayload } from '../engine/views.js';
 import type { PanelStrings } from '../i18n/index.js';
-import { commitVoters, hasMajorityRule } from '../model/cluster/majority.js';
 
 /**
  * Describes a commit that was blocked in a joint configuration. The event does not say which half it counts, and its

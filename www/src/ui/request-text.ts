@@ -1,8 +1,8 @@
 // Keys, values, requests and answers, as the views write them.
 
+import type { OperationView } from '../analysis/index.js';
+import type { ClientFact } from '../analysis/stage-facts.js';
 import type { CoreStrings } from '../i18n/index.js';
-import type { OperationView } from '../model/index.js';
-import type { ClientFact } from '../model/stage-facts.js';
 import { MAX_LENGTH, shorten } from '../util/shorten.js';
 
 export { MAX_LENGTH, shorten };

@@ -1,5 +1,5 @@
 import type { CoreStrings, PanelStrings, Strings } from '../i18n/index.js';
-import { COMMAND_EVENT, type Commands } from '../model/commands/commands.js';
+import { COMMAND_EVENT, type Commands } from '../store/commands/commands.js';
 
 /** The element that a view owns, its strings, and the prefix that keeps its ids unique. */
 export interface ViewHost<T extends CoreStrings = Strings> {

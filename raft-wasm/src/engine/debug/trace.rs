@@ -23,7 +23,7 @@ use super::super::views;
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Call {
-    /// `NodeInput` in www/src/devtools/debug-engine/handler-calls.ts.
+    /// `NodeInput` in www/src/debugger/debug-engine/handler-calls.ts.
     input: Value,
     /// The id that the next event of the run gets.
     next_event: u32,

@@ -30,8 +30,8 @@ export const bakedFiles = (parts) => ({
     };
     /** @type {Record<string, string[]>} */
     const modules = Object.fromEntries(Object.entries(parts).map(([part, names]) => [part, names.map(sourceOf)]));
-    for (const id of this.getModuleInfo(sourceOf('panels/drawings/registry'))?.dynamicallyImportedIds ?? [])
-      modules[`drawing:${/(\w+)\.ts$/.exec(id)?.[1]}`] = [sourceOf('panels/drawings/panel'), id];
+    for (const id of this.getModuleInfo(sourceOf('views/drawings/registry'))?.dynamicallyImportedIds ?? [])
+      modules[`drawing:${/(\w+)\.ts$/.exec(id)?.[1]}`] = [sourceOf('views/drawings/panel'), id];
     for (const id of chunks.flatMap(({ moduleIds }) => moduleIds)) {
       const [, scenario] = /\/generated\/recorded\/([^/.]+)/.exec(id) ?? [];
       if (scenario) modules[`built-in:${scenario}`] = [...(modules[`built-in:${scenario}`] ?? []), id];

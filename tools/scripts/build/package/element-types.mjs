@@ -2,7 +2,7 @@
 
 /** For each element, the type that maps the names of its events to their details. */
 const DETAILS = {
-  'raft-playground': "import('./state/runs/run-monitor.js').PlaygroundEvents",
+  'raft-playground': "import('./store/runs/run-monitor.js').PlaygroundEvents",
   'raft-contrast':
     '{ ready: null; momentchange: { number: number; inStory: boolean }; playingchange: { playing: boolean }; error: { code: string; message: string } }',
 };

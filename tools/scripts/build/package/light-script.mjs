@@ -28,7 +28,7 @@ function onlyLightParts() {
     async resolveId(id, importer, { kind }) {
       if (kind !== 'dynamic-import') return id.endsWith('/fences.js') ? sourceOf(LAZY_FENCES) : null;
       const { id: file = '' } = (await this.resolve(id, importer)) ?? {};
-      return kept.has(file) || file.includes('/panels/drawings/') ? file : sourceOf(ABSENT);
+      return kept.has(file) || file.includes('/views/drawings/') ? file : sourceOf(ABSENT);
     },
     load: (id) => stubs.get(id),
   };

@@ -5,7 +5,7 @@ import { runnerImport } from 'vite';
 import { at } from '../../build/paths.mjs';
 import { inline, table } from './table.mjs';
 
-const FOLDER = 'www/src/course/grader';
+const FOLDER = 'course/grader';
 /** The files in `problems/`, in the order of the stages. */
 const SUBJECTS = ['interface', 'elections', 'logs', 'commits', 'persistence', 'snapshots', 'progress'];
 
@@ -15,13 +15,13 @@ const load = async (path) =>
 
 /** @returns {Promise<string>} */
 export async function problemsReference() {
-  /** @type {typeof import('../../../../www/src/course/grader/problems.js')} */
+  /** @type {typeof import('../../../../course/grader/problems.js')} */
   const { CODES } = await load('problems.ts');
-  /** @type {typeof import('../../../../www/src/course/grader/tests.js')} */
+  /** @type {typeof import('../../../../course/grader/tests.js')} */
   const { scriptedTest, testsOf } = await load('tests.ts');
-  /** @type {typeof import('../../../../www/src/course/grader/javascript/errors.js')} */
+  /** @type {typeof import('../../../../course/grader/javascript/errors.js')} */
   const { SOURCE_CODES, SourceError } = await load('javascript/errors.ts');
-  /** @type {typeof import('../../../../www/src/course/grader/wasm/errors.js')} */
+  /** @type {typeof import('../../../../course/grader/wasm/errors.js')} */
   const { MODULE_CODES, moduleError } = await load('wasm/errors.ts');
 
   const subjects = SUBJECTS.map(subject).join('\n\n');

@@ -13,7 +13,7 @@ const load = async (/** @type {string} */ path) =>
 
 export async function rulesReference() {
   const [{ en }, { chaos }, { isSafetyRule }] = await Promise.all(
-    ['i18n/en/index.ts', 'i18n/en/panels/lab.ts', 'model/cluster/rules.ts'].map(load),
+    ['i18n/en/index.ts', 'i18n/en/features/lab.ts', 'analysis/cluster/rules.ts'].map(load),
   );
   const rules = await engineRules();
   const scenarios = listFolder(at('scenarios'))

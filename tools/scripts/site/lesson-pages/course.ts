@@ -1,8 +1,8 @@
 // The lessons that have a text, each with its place in the course.
 
 import { existsSync, readFileSync } from 'node:fs';
-import type { Scenario } from '../../../../www/src/model/index.js';
-import type { Bilingual, Lesson } from '../../../../www/src/model/lessons/lesson.js';
+import type { Scenario } from '../../../../www/src/analysis/index.js';
+import type { Bilingual, Lesson } from '../../../../www/src/scenario/lessons/lesson.js';
 import { at } from '../../build/paths.mjs';
 import { type Heading, type Puzzle, readPuzzles, readTask } from '../challenge-files.mjs';
 import { readCurriculum, readHeading } from '../course.mjs';
@@ -28,7 +28,7 @@ export interface PlacedLesson {
 export function placedLessons(): PlacedLesson[] {
   const curriculum = readCurriculum();
   const { core, chapters, deeper } = curriculum;
-  const hasText = (id: string) => existsSync(at('content/lessons', `${id}.yaml`));
+  const hasText = (id: string) => existsSync(at('course/content/lessons', `${id}.yaml`));
   const ids = chapters.flatMap(({ lessons }) => lessons).filter(hasText);
   const scenarios = new Map<string | undefined, Scenario>(
     ids.map((id) => [id, JSON.parse(readFileSync(at('scenarios', `${id}.json`), 'utf8'))]),

@@ -2,8 +2,8 @@
 
 import { variantOf } from '../../../../www/app/lesson/address.js';
 import { valueAt } from '../../../../www/app/lesson/patch.js';
-import type { Scenario, ScriptStep } from '../../../../www/src/model/index.js';
-import type { Exploration } from '../../../../www/src/model/lessons/lesson.js';
+import type { Scenario, ScriptStep } from '../../../../www/src/analysis/index.js';
+import type { Exploration } from '../../../../www/src/scenario/lessons/lesson.js';
 
 /** The explored run without its expectations, which other values would contradict. Throws if a slider names no number in it. */
 export function exploredScenario(base: Scenario, { run = 'main', sliders }: Exploration): Scenario {
@@ -20,7 +20,9 @@ export function exploredScenario(base: Scenario, { run = 'main', sliders }: Expl
   };
   for (const pointer of sliders.flatMap(({ set }) => set))
     if (typeof valueAt(scenario, pointer) !== 'number')
-      throw new Error(`content/lessons/${id}.yaml: a slider sets ${pointer}, which is not a number in its scenario`);
+      throw new Error(
+        `course/content/lessons/${id}.yaml: a slider sets ${pointer}, which is not a number in its scenario`,
+      );
   return scenario;
 }
 

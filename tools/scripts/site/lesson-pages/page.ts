@@ -4,11 +4,10 @@ import { challengeHash } from '../../../../www/app/challenges/address.js';
 import { sandboxHash } from '../../../../www/app/lesson/address.js';
 import { showFor } from '../../../../www/app/lesson/figure.js';
 import { type LessonWords, WORDS } from '../../../../www/app/lesson/words.js';
+import type { RuleName, Scenario, Words } from '../../../../www/src/analysis/index.js';
 import { en } from '../../../../www/src/i18n/en/index.js';
 import type { Language } from '../../../../www/src/i18n/index.js';
 import { zh } from '../../../../www/src/i18n/zh/index.js';
-import { parseHighlight } from '../../../../www/src/model/figure/highlight.js';
-import type { RuleName, Scenario, Words } from '../../../../www/src/model/index.js';
 import {
   type Exploration,
   type LessonRun,
@@ -16,8 +15,9 @@ import {
   plainText,
   type Step,
   versusOf,
-} from '../../../../www/src/model/lessons/lesson.js';
-import { type MainView, mainViewOf } from '../../../../www/src/model/lessons/main-view.js';
+} from '../../../../www/src/scenario/lessons/lesson.js';
+import { type MainView, mainViewOf } from '../../../../www/src/scenario/lessons/main-view.js';
+import { parseHighlight } from '../../../../www/src/scenario/presentation/highlight.js';
 import { splitTitle, type Term } from '../course.mjs';
 import { icon } from '../icons.mjs';
 import { escapeHtml, LANGUAGE_TAGS, learnPath, pageHead, siteBar } from '../page.mjs';

@@ -1,8 +1,8 @@
 // A lesson's text as HTML.
 
 import type { Language } from '../../../../www/src/i18n/index.js';
-import { DISSERTATION, PAPER } from '../../../../www/src/model/lessons/citations.js';
-import { plainText } from '../../../../www/src/model/lessons/lesson.js';
+import { DISSERTATION, PAPER } from '../../../../www/src/scenario/lessons/citations.js';
+import { plainText } from '../../../../www/src/scenario/lessons/lesson.js';
 import type { Term } from '../course.mjs';
 import { escapeHtml } from '../page.mjs';
 import { linkTerms } from '../term-links.mjs';

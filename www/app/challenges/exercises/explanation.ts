@@ -1,8 +1,8 @@
 // The wording of a question, and of the reason for its answer.
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Exercise, Question } from '../../../src/course/exercises/exercises.js';
-import { startsWith } from '../../../src/course/exercises/random-logs.js';
+import type { Exercise, Question } from '../../../../course/challenges/exercises/exercises.js';
+import { startsWith } from '../../../../course/challenges/exercises/random-logs.js';
 import type { Candidacy, LogsAnalysis } from '../../../src/workshop.js';
 import { nameOf, type Strings } from './strings.js';
 

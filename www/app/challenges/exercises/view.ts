@@ -7,8 +7,8 @@ import {
   type Question,
   VERSIONS,
   type Version,
-} from '../../../src/course/exercises/exercises.js';
-import type { Logs } from '../../../src/course/exercises/random-logs.js';
+} from '../../../../course/challenges/exercises/exercises.js';
+import type { Logs } from '../../../../course/challenges/exercises/random-logs.js';
 import type { Language } from '../../../src/i18n/index.js';
 import { Workshop } from '../../../src/workshop.js';
 import { exercisesHash } from '../address.js';

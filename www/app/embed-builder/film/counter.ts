@@ -1,7 +1,7 @@
 // Writes "3 of 9" into a corner of a film's frames that the figure leaves empty.
 
 import type { CoreStrings } from '../../../src/i18n/index.js';
-import type { Story } from '../../../src/model/figure/story.js';
+import type { Story } from '../../../src/scenario/presentation/story.js';
 import { type Drawing, type TextMark, text } from '../../../src/ui/graphics/marks.js';
 import { paint } from '../../../src/ui/graphics/paint.js';
 

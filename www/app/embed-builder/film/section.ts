@@ -2,7 +2,7 @@
 
 import { html, nothing, render } from 'lit';
 import type { Language } from '../../../src/i18n/index.js';
-import { languageOfCaptions } from '../../../src/model/text-form/caption-language.js';
+import { languageOfCaptions } from '../../../src/scenario/text-form/caption-language.js';
 import { download } from '../../../src/util/download.js';
 import type { Figure } from '../../embed/figure.js';
 import { checkbox } from '../fields.js';

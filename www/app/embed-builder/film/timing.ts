@@ -1,7 +1,7 @@
 // Which places of a story become frames, and how long each is shown.
 
-import { endOf, placeOf, type Stop, type Story } from '../../../src/model/figure/story.js';
-import { leadAt, readingMs } from '../../../src/state/story/story-player.js';
+import { endOf, placeOf, type Stop, type Story } from '../../../src/scenario/presentation/story.js';
+import { leadAt, readingMs } from '../../../src/store/story/story-player.js';
 
 export const VIDEO_FRAME_MS = 40;
 /** A GIF's delays are multiples of 10 ms. */

@@ -25,7 +25,7 @@ function ancestorsOf(element) {
   return around ? [around, ...ancestorsOf(around)] : [];
 }
 
-/** Gives the box the colours around the frame. The element chooses its theme from them: see www/src/element/shell/page-scheme.ts. */
+/** Gives the box the colours around the frame. The element chooses its theme from them: see www/src/shell/page-scheme.ts. */
 function followPost(box, figure, frame) {
   const post = frame.ownerDocument;
   const ancestors = ancestorsOf(frame);

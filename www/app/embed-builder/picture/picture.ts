@@ -1,9 +1,9 @@
 // A figure's picture, as the command `picture` draws it.
 
-import { isTextForm } from '../../../src/model/text-form/detect.js';
-import { optionsIn } from '../../../src/model/text-form/options.js';
 import { recordFigure } from '../../../src/publish/record-figure.js';
-import { loadModule } from '../../../src/state/failure.js';
+import { isTextForm } from '../../../src/scenario/text-form/detect.js';
+import { optionsIn } from '../../../src/scenario/text-form/options.js';
+import { loadModule } from '../../../src/store/failure.js';
 import type { Language } from '../../../src/util/language.js';
 import type { BuiltFigure } from '../choices.js';
 

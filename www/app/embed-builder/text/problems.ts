@@ -2,10 +2,10 @@
 
 import { failureOf } from '../../../src/engine/error.js';
 import { type Language, loadStrings } from '../../../src/i18n/index.js';
-import { optionsIn } from '../../../src/model/text-form/options.js';
 import { checkOptions, inOptionLine } from '../../../src/publish/markdown/options.js';
 import { warningFailure, withoutLine } from '../../../src/publish/markdown/place.js';
 import { figureWarnings } from '../../../src/publish/markdown/warnings.js';
+import { optionsIn } from '../../../src/scenario/text-form/options.js';
 import type { Figure } from '../../embed/figure.js';
 
 export interface Problem {

@@ -1,6 +1,6 @@
 // The box for the text: a plain one at first, and CodeMirror once that has loaded.
 
-import { withoutFence } from '../../../src/model/text-form/editing.js';
+import { withoutFence } from '../../../src/scenario/text-form/editing.js';
 import type { Problem } from './problems.js';
 import type { TextEditor } from './text-editor.js';
 

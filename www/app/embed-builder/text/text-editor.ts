@@ -4,11 +4,11 @@ import { acceptCompletion, autocompletion, type CompletionSource } from '@codemi
 import { history, historyKeymap, isolateHistory, standardKeymap } from '@codemirror/commands';
 import { Compartment, EditorState, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers, WidgetType } from '@codemirror/view';
-import { suggest } from '../../../src/model/text-form/completion.js';
-import { withoutFence } from '../../../src/model/text-form/editing.js';
-import { tokensOf } from '../../../src/model/text-form/parser/tokens.js';
+import { suggest } from '../../../src/scenario/text-form/completion.js';
+import { withoutFence } from '../../../src/scenario/text-form/editing.js';
+import { tokensOf } from '../../../src/scenario/text-form/parser/tokens.js';
 import { insertTypedText } from '../../../src/ui/controls/typed-text.js';
-import { THEME } from '../../build/editor-theme.js';
+import { THEME } from '../../grader/editor-theme.js';
 import type { Problem } from './problems.js';
 
 /** A longer text is refused anyway. */

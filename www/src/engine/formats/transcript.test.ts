@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import { BranchBook } from '../../state/runs/branches.js';
+import { BranchBook } from '../../store/runs/branches.js';
 import { Workshop } from '../../workshop.js';
 import { PIECE } from './transcript.js';
 

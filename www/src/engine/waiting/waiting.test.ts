@@ -1,8 +1,8 @@
 // `submit`, `waitFor` and `isRaftError`, as a program uses them.
 
 import { describe, expect, test } from 'vitest';
+import { Random } from '../../../../course/challenges/exercises/random.js';
 import { seedsUpTo, sized } from '../../../testing/sized.js';
-import { Random } from '../../course/exercises/random.js';
 import { Cluster, type ClusterConfig, isRaftError, type Membership, RaftError, type Submission } from '../../engine.js';
 import { chineseError } from '../../i18n/zh/errors.js';
 import { pairsWith } from '../links.js';

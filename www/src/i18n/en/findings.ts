@@ -1,6 +1,6 @@
+import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../analysis/events/extra-timeouts.js';
+import type { Absence, Finding, Missing, UnknownCommit } from '../../analysis/findings.js';
 import { amongVoters, englishBlock } from '../../engine/wording/events.js';
-import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../model/events/extra-timeouts.js';
-import type { Absence, Finding, Missing, UnknownCommit } from '../../model/findings.js';
 
 /** The end of a sentence that says that a server waits longer. */
 export function extraTimeoutInEnglish({ reasons }: ExtraTimeoutCause): string {

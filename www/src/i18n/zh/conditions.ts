@@ -1,5 +1,5 @@
 import type { Condition } from '../../engine.js';
-import { chaos } from './panels/lab.js';
+import { chaos } from './features/lab.js';
 
 /** The condition of an assertion or a breakpoint, in Chinese. */
 export function chineseCondition(condition: Condition): string {

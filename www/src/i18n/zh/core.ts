@@ -1,12 +1,12 @@
-import type { Mark } from '../../model/events/timeline-marks.js';
-import type { Appearance, FrameMessage, FrameServer, RuleName, Words } from '../../model/index.js';
-import type { Hit } from '../../model/lab/breakpoints.js';
+import type { Mark } from '../../analysis/events/timeline-marks.js';
+import type { Appearance, FrameMessage, FrameServer, RuleName, Words } from '../../analysis/index.js';
+import type { Hit } from '../../analysis/lab/breakpoints.js';
 import type { core as english } from '../en/core.js';
 import { decimal, tenths } from '../numbers.js';
+import { logs } from './features/logs.js';
+import { cluster } from './features/stage.js';
 import { figure } from './figure.js';
 import { INVARIANTS } from './invariants.js';
-import { logs } from './panels/logs.js';
-import { cluster } from './panels/stage.js';
 
 /** The Chinese words of a figure with ring, logs and caption. A recorded figure downloads only these. */
 export const core: typeof english = {

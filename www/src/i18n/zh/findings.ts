@@ -1,5 +1,5 @@
-import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../model/events/extra-timeouts.js';
-import type { Absence, Finding, Missing, UnknownCommit } from '../../model/findings.js';
+import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../analysis/events/extra-timeouts.js';
+import type { Absence, Finding, Missing, UnknownCommit } from '../../analysis/findings.js';
 import { amongVoters, chineseBlock } from './events.js';
 
 /** The end of a sentence that says that a server waits longer. */

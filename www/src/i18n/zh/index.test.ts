@@ -9,13 +9,13 @@ import { CHAPTERS, titlesIn } from '../../../app/experiments.js';
 import { zh as site } from '../../../app/zh.js';
 import { INVARIANTS, METRIC_UNITS } from '../../engine/catalog/names.js';
 import { contrast as contrastEn } from '../en/contrast.js';
+import { author as authorEn } from '../en/features/author.js';
 import { en as common } from '../en/index.js';
-import { author as authorEn } from '../en/panels/author.js';
 import { panelWords as panelsEn } from '../en/panels.js';
 import { loadStrings, type Strings } from '../index.js';
 import { contrast as contrastZh } from './contrast.js';
+import { author as authorZh } from './features/author.js';
 import { zh as commonZh } from './index.js';
-import { author as authorZh } from './panels/author.js';
 import { panelWords as panelsZh } from './panels.js';
 
 /** All words of a language, those too that come with what they are for. */

@@ -1,21 +1,21 @@
-import type { Finding } from '../../model/findings.js';
-import type { Fact } from '../../model/index.js';
+import type { Finding } from '../../analysis/findings.js';
+import type { Fact } from '../../analysis/index.js';
 import { stepIntoKey, stepOutKey } from '../../util/debugger-keys.js';
 import type { PanelWords } from '../index.js';
 import { chineseAction } from './actions.js';
 import { diagnosis } from './diagnosis.js';
 import { chineseFact } from './facts.js';
+import { branches } from './features/branches.js';
+import { breakpoints } from './features/breakpoints.js';
+import { diagram } from './features/diagram.js';
+import { shortcuts } from './features/help.js';
+import { history } from './features/history.js';
+import { chaos, explorer, lab } from './features/lab.js';
+import { metrics } from './features/metrics.js';
+import { share } from './features/share.js';
+import { violations } from './features/violations.js';
 import { findingInChinese } from './findings.js';
 import { givenLogs } from './given-logs.js';
-import { branches } from './panels/branches.js';
-import { breakpoints } from './panels/breakpoints.js';
-import { diagram } from './panels/diagram.js';
-import { shortcuts } from './panels/help.js';
-import { history } from './panels/history.js';
-import { chaos, explorer, lab } from './panels/lab.js';
-import { metrics } from './panels/metrics.js';
-import { share } from './panels/share.js';
-import { violations } from './panels/violations.js';
 import { staging } from './staging.js';
 
 /** 面板、帮助和文件所用的文字，首次打开其中之一时才加载。 */

@@ -1,6 +1,6 @@
+import { type MembershipGoal, readGoalNote } from '../../analysis/membership-request.js';
+import { readMoveNote, type StagingMove } from '../../analysis/staging-move.js';
 import type { EventPayload } from '../../engine/views.js';
-import { type MembershipGoal, readGoalNote } from '../../model/membership-request.js';
-import { readMoveNote, type StagingMove } from '../../model/staging-move.js';
 import type { staging as english } from '../en/staging.js';
 
 function name(move: StagingMove): string {

@@ -2,12 +2,12 @@
 //
 // The site's buttons add no empty steps to a settled run: unless the state promises a change, they search a copy first.
 
+import { longestTimeoutMs } from '../../analysis/cluster/timeouts.js';
+import { eventsOfStep, isVisibleStep, stateAt } from '../../analysis/events/step-events.js';
+import type { Action, EventView } from '../../analysis/index.js';
 import type { Cluster } from '../../engine/cluster.js';
 import { type Frame, type FrameMessage, MESSAGE_KIND, ROLE } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { longestTimeoutMs } from '../../model/cluster/timeouts.js';
-import { eventsOfStep, isVisibleStep, stateAt } from '../../model/events/step-events.js';
-import type { Action, EventView } from '../../model/index.js';
 import { IgnoredCampaigns, isOutside } from './removed-campaigns.js';
 import { reaches, snapshotStageOf } from './snapshot-stages.js';
 

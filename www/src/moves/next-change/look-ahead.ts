@@ -1,16 +1,16 @@
 // Finds out whether a change is due, without adding a step to the run.
 
+import { recentOperations } from '../../analysis/clients/requests.js';
+import { mayCampaign } from '../../analysis/cluster/campaigns.js';
+import { isMember } from '../../analysis/cluster/configurations.js';
+import { isRuleOn } from '../../analysis/cluster/majority.js';
+import { longestTimeoutMs } from '../../analysis/cluster/timeouts.js';
+import { type FrameServer, isSpare } from '../../analysis/index.js';
+import { compareLogs, isUp } from '../../analysis/reach/connectivity.js';
+import { Reach } from '../../analysis/reach/reach.js';
 import { Cluster } from '../../engine/cluster.js';
 import { MESSAGE_KIND } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { recentOperations } from '../../model/clients/requests.js';
-import { mayCampaign } from '../../model/cluster/campaigns.js';
-import { isMember } from '../../model/cluster/configurations.js';
-import { isRuleOn } from '../../model/cluster/majority.js';
-import { longestTimeoutMs } from '../../model/cluster/timeouts.js';
-import { type FrameServer, isSpare } from '../../model/index.js';
-import { compareLogs, isUp } from '../../model/reach/connectivity.js';
-import { Reach } from '../../model/reach/reach.js';
 import { lastChange } from './changes.js';
 import { CAMPAIGNS, REPLICATION } from './removed-campaigns.js';
 

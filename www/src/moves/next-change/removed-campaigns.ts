@@ -1,12 +1,12 @@
 // A removed server seldom learns of its removal, so it campaigns for ever. Only the first time is news, unless it can disrupt.
 
+import { isRuleOn } from '../../analysis/cluster/majority.js';
+import { latestEvents } from '../../analysis/events/latest-events.js';
+import { stateAt } from '../../analysis/events/step-events.js';
+import type { EventView } from '../../analysis/index.js';
+import { Reach } from '../../analysis/reach/reach.js';
 import type { Frame } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { isRuleOn } from '../../model/cluster/majority.js';
-import { latestEvents } from '../../model/events/latest-events.js';
-import { stateAt } from '../../model/events/step-events.js';
-import type { EventView } from '../../model/index.js';
-import { Reach } from '../../model/reach/reach.js';
 
 type Kinds = readonly EventView['kind'][];
 

@@ -1,9 +1,9 @@
 // Finds the stages of a snapshot before it is installed. The Sandbox has a stop and a sentence for each.
 
+import { eventsOfStep, stateAt } from '../../analysis/events/step-events.js';
+import type { EventView } from '../../analysis/index.js';
 import { type Frame, ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { eventsOfStep, stateAt } from '../../model/events/step-events.js';
-import type { EventView } from '../../model/index.js';
 
 /** `needed`: a follower asks for an entry that the leader has compacted. `undeliverable`: the leader cannot reach it. */
 export type SnapshotStage =

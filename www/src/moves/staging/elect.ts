@@ -1,12 +1,12 @@
 // Make leader: a leadership transfer if the server follows a leader, and otherwise an election.
 
+import { isVoter } from '../../analysis/cluster/configurations.js';
+import { isRuleOn } from '../../analysis/cluster/majority.js';
+import type { FrameServer } from '../../analysis/index.js';
+import { hasLeases } from '../../analysis/milestones/index.js';
+import { compareLogs, isUp } from '../../analysis/reach/connectivity.js';
+import type { MoveResult } from '../../analysis/staging-move.js';
 import { ROLE } from '../../engine/frame.js';
-import { isVoter } from '../../model/cluster/configurations.js';
-import { isRuleOn } from '../../model/cluster/majority.js';
-import type { FrameServer } from '../../model/index.js';
-import { hasLeases } from '../../model/milestones/index.js';
-import { compareLogs, isUp } from '../../model/reach/connectivity.js';
-import type { MoveResult } from '../../model/staging-move.js';
 import { leaderFor, whyNotOffered } from './offer.js';
 import { result, type StagingDriver } from './staging-driver.js';
 

@@ -1,13 +1,13 @@
 // Which staging moves apply. The menus need this before the moves themselves are downloaded.
 
+import { mayCampaign } from '../../analysis/cluster/campaigns.js';
+import { isMember, isVoter } from '../../analysis/cluster/configurations.js';
+import type { FrameServer } from '../../analysis/index.js';
+import { compareLogs, isUp } from '../../analysis/reach/connectivity.js';
+import { Reach } from '../../analysis/reach/reach.js';
+import type { MoveOutcome, StagingMove } from '../../analysis/staging-move.js';
 import { ROLE } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { mayCampaign } from '../../model/cluster/campaigns.js';
-import { isMember, isVoter } from '../../model/cluster/configurations.js';
-import type { FrameServer } from '../../model/index.js';
-import { compareLogs, isUp } from '../../model/reach/connectivity.js';
-import { Reach } from '../../model/reach/reach.js';
-import type { MoveOutcome, StagingMove } from '../../model/staging-move.js';
 
 /** The latest leader that a server can follow, which may be the server itself. */
 export const leaderFor = (network: Reach, { id }: FrameServer): FrameServer | undefined =>

@@ -1,6 +1,6 @@
+import type { Marker } from '../../analysis/index.js';
+import { type RecordedMove, readMoveNote } from '../../analysis/staging-move.js';
 import type { Run } from '../../engine/run.js';
-import type { Marker } from '../../model/index.js';
-import { type RecordedMove, readMoveNote } from '../../model/staging-move.js';
 
 /** The staging moves of the current branch. One that a fork has cut short is left out: its actions count singly. */
 export function stagingMoves(run: Run, markers: readonly Marker[] = run.markers({ commits: false })): RecordedMove[] {

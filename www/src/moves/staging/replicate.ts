@@ -1,9 +1,9 @@
 // Replicate only here.
 
+import type { FrameMessage, FrameServer } from '../../analysis/index.js';
+import { compareLogs, isUp } from '../../analysis/reach/connectivity.js';
+import type { MoveResult } from '../../analysis/staging-move.js';
 import { MESSAGE_KIND, ROLE } from '../../engine/frame.js';
-import type { FrameMessage, FrameServer } from '../../model/index.js';
-import { compareLogs, isUp } from '../../model/reach/connectivity.js';
-import type { MoveResult } from '../../model/staging-move.js';
 import { leaderFor } from './offer.js';
 import { result, type StagingDriver } from './staging-driver.js';
 

@@ -1,9 +1,9 @@
 // Split vote: several servers time out together, and the voters hear from them in an order that gives none a majority.
 
+import type { FrameMessage, FrameServer } from '../../analysis/index.js';
+import { compareLogs } from '../../analysis/reach/connectivity.js';
+import type { MoveResult } from '../../analysis/staging-move.js';
 import { MESSAGE_KIND, ROLE } from '../../engine/frame.js';
-import type { FrameMessage, FrameServer } from '../../model/index.js';
-import { compareLogs } from '../../model/reach/connectivity.js';
-import type { MoveResult } from '../../model/staging-move.js';
 import { result, type StagingDriver } from './staging-driver.js';
 
 /** The candidate that each voter is to vote for. */

@@ -1,13 +1,13 @@
 // The entries that Replicate has left on only some servers. A story usually turns on what becomes of them.
 
+import { stateAt } from '../../analysis/events/step-events.js';
+import type { LogEntryView } from '../../analysis/index.js';
+import { entryIn } from '../../analysis/logs/entry-history.js';
+import { logHas } from '../../analysis/milestones/index.js';
+import type { Tally } from '../../analysis/reach/connectivity.js';
+import { Reach } from '../../analysis/reach/reach.js';
+import type { RecordedMove } from '../../analysis/staging-move.js';
 import type { Run, RunState } from '../../engine/run.js';
-import { stateAt } from '../../model/events/step-events.js';
-import type { LogEntryView } from '../../model/index.js';
-import { entryIn } from '../../model/logs/entry-history.js';
-import { logHas } from '../../model/milestones/index.js';
-import type { Tally } from '../../model/reach/connectivity.js';
-import { Reach } from '../../model/reach/reach.js';
-import type { RecordedMove } from '../../model/staging-move.js';
 
 /** An entry, and the servers that store it at `step`. */
 export interface StagedEntry {

@@ -1,13 +1,13 @@
 // Advances a cluster during a staging move, while it keeps unwanted elections from starting.
 
+import { mayCampaign } from '../../analysis/cluster/campaigns.js';
+import type { FrameMessage, FrameServer } from '../../analysis/index.js';
+import { hasLeases } from '../../analysis/milestones/index.js';
+import { isCandidate, isUp } from '../../analysis/reach/connectivity.js';
+import { Reach } from '../../analysis/reach/reach.js';
+import type { MoveOutcome, MoveResult } from '../../analysis/staging-move.js';
 import { MESSAGE_KIND, ROLE } from '../../engine/frame.js';
 import type { Cluster } from '../../engine.js';
-import { mayCampaign } from '../../model/cluster/campaigns.js';
-import type { FrameMessage, FrameServer } from '../../model/index.js';
-import { hasLeases } from '../../model/milestones/index.js';
-import { isCandidate, isUp } from '../../model/reach/connectivity.js';
-import { Reach } from '../../model/reach/reach.js';
-import type { MoveOutcome, MoveResult } from '../../model/staging-move.js';
 
 const DEFAULT_TIMEOUTS_MS = [150, 300] as const;
 /** A move ends after this many of the longest election timeouts, or about this many steps. */

@@ -1,7 +1,7 @@
 // Carries out a staging move. It is synchronous, and needs only a cluster.
 
+import { type MoveResult, moveNote, type RecordedMove, type StagingMove } from '../../analysis/staging-move.js';
 import type { Cluster } from '../../engine.js';
-import { type MoveResult, moveNote, type RecordedMove, type StagingMove } from '../../model/staging-move.js';
 import { elect } from './elect.js';
 import { whyNotOffered } from './offer.js';
 import { replicate } from './replicate.js';

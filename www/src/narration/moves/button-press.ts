@@ -1,8 +1,8 @@
 // Extends the sentences about a button's current command to the whole press.
 
+import { isWrite } from '../../analysis/milestones/index.js';
+import { isCandidate, isUp } from '../../analysis/reach/connectivity.js';
 import type { Run } from '../../engine/run.js';
-import { isWrite } from '../../model/milestones/index.js';
-import { isCandidate, isUp } from '../../model/reach/connectivity.js';
 import type { UserMove } from '../../moves/user-move.js';
 import { z } from '../phrases/chinese.js';
 import { capitalise } from '../phrases/counts.js';

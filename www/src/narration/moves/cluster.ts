@@ -1,9 +1,9 @@
 // Sentences about the cluster after a move: who leads, what blocks progress, and whether followers have caught up.
 
+import { isJoint } from '../../analysis/cluster/configurations.js';
+import { type FrameServer, isSpare } from '../../analysis/index.js';
+import { isCandidate, isUp } from '../../analysis/reach/connectivity.js';
 import { STATUS } from '../../engine/frame.js';
-import { isJoint } from '../../model/cluster/configurations.js';
-import { type FrameServer, isSpare } from '../../model/index.js';
-import { isCandidate, isUp } from '../../model/reach/connectivity.js';
 import { describeStepDown } from './elections.js';
 import { describeUnreached } from './links.js';
 import { describeMembership } from './membership.js';

@@ -1,8 +1,8 @@
 // Sentences about the elections since a move, and about a leader that has stepped down.
 
+import type { Milestone } from '../../analysis/milestones/index.js';
+import { isUp } from '../../analysis/reach/connectivity.js';
 import { ROLE } from '../../engine/frame.js';
-import type { Milestone } from '../../model/milestones/index.js';
-import { isUp } from '../../model/reach/connectivity.js';
 import { type Sentence, say } from './sentences.js';
 import type { Situation } from './situation.js';
 

@@ -1,5 +1,5 @@
-import type { FrameServer } from '../../model/index.js';
-import { isUp } from '../../model/reach/connectivity.js';
+import type { FrameServer } from '../../analysis/index.js';
+import { isUp } from '../../analysis/reach/connectivity.js';
 import type { Situation } from './situation.js';
 
 /** Says which of these servers are cut off from the leader, and in which direction. By default, of its running followers. */

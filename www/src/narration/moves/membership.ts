@@ -1,9 +1,9 @@
-// Sentences about a change of membership. They use the same facts as the drawing, from model/cluster/membership.ts.
+// Sentences about a change of membership. They use the same facts as the drawing, from analysis/cluster/membership.ts.
 
-import { isJoint, isMember, isVoter } from '../../model/cluster/configurations.js';
-import { hasSameVoters } from '../../model/cluster/membership.js';
-import type { FrameServer } from '../../model/index.js';
-import { isCandidate, isUp } from '../../model/reach/connectivity.js';
+import { isJoint, isMember, isVoter } from '../../analysis/cluster/configurations.js';
+import { hasSameVoters } from '../../analysis/cluster/membership.js';
+import type { FrameServer } from '../../analysis/index.js';
+import { isCandidate, isUp } from '../../analysis/reach/connectivity.js';
 import { describeUnreached } from './links.js';
 import { type Sentence, say } from './sentences.js';
 import type { Situation } from './situation.js';

@@ -1,11 +1,11 @@
 // Each kind of fact about the past, as the Sandbox words it in both languages.
 
 import { expect, test } from 'vitest';
+import { Random } from '../../../../course/challenges/exercises/random.js';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { randomSandboxAction } from '../../../testing/random-actions.js';
 import { testSample } from '../../../testing/sample.js';
 import { seedsUpTo, sized } from '../../../testing/sized.js';
-import { Random } from '../../course/exercises/random.js';
 import { type Action, type Cluster, RaftError } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';

@@ -2,10 +2,10 @@
 
 import { expect, onTestFinished, test } from 'vitest';
 import { PARTITION, sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
+import { leaderOf } from '../../analysis/index.js';
 import type { Action, Cluster } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
-import { leaderOf } from '../../model/index.js';
 import { stageMove } from '../../moves/staging/staging.js';
 import { freePlay } from './free-play.js';
 import { narrate, narrateCluster } from './narrate.js';

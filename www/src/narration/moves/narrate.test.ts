@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
+import type { Action } from '../../analysis/index.js';
 import { en } from '../../i18n/en/index.js';
-import type { Action } from '../../model/index.js';
 import { narrate } from './narrate.js';
 
 async function narrated(text: string, action: Action): Promise<string> {

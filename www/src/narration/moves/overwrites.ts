@@ -1,11 +1,11 @@
 // Says that a leader has overwritten an entry which a majority stored, as in Figure 8.
 
+import { stateAt } from '../../analysis/events/step-events.js';
+import type { EventView } from '../../analysis/index.js';
+import { entryIn } from '../../analysis/logs/entry-history.js';
+import { logHas } from '../../analysis/milestones/index.js';
+import { Reach } from '../../analysis/reach/reach.js';
 import type { Run } from '../../engine/run.js';
-import { stateAt } from '../../model/events/step-events.js';
-import type { EventView } from '../../model/index.js';
-import { entryIn } from '../../model/logs/entry-history.js';
-import { logHas } from '../../model/milestones/index.js';
-import { Reach } from '../../model/reach/reach.js';
 import type { UserMove } from '../../moves/user-move.js';
 import { overwritten } from '../phrases/logs.js';
 import type { Situation } from './situation.js';

@@ -1,7 +1,7 @@
 // Sentences about a move in a list of moves, where the answer to a request may have come after later moves.
 
+import { TRAFFIC_CLIENT } from '../../analysis/sandbox.js';
 import type { Run } from '../../engine/run.js';
-import { TRAFFIC_CLIENT } from '../../model/sandbox.js';
 import type { UserMove } from '../../moves/user-move.js';
 import { z } from '../phrases/chinese.js';
 import { joinSentences } from '../phrases/counts.js';

@@ -1,8 +1,8 @@
 // The sentences about a move. They are for newcomers, so they never say no-op, seldom commit, and never term.
 // "Confirmed" always means that the client was told.
 
-import type { Call, LostElectionCause, Reply, StepDown } from '../../model/milestones/index.js';
-import type { Tally } from '../../model/reach/connectivity.js';
+import type { Call, LostElectionCause, Reply, StepDown } from '../../analysis/milestones/index.js';
+import type { Tally } from '../../analysis/reach/connectivity.js';
 import type { UserMove } from '../../moves/user-move.js';
 import { capitalize } from '../../util/capitalize.js';
 import { z } from '../phrases/chinese.js';

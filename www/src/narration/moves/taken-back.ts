@@ -1,12 +1,12 @@
 // Names a move that Undo or Rewind has taken back. The run stands just before it, so nothing is said of its result.
 
+import type { Action, EventView } from '../../analysis/index.js';
+import { askedBy, readGoalNote } from '../../analysis/membership-request.js';
+import { readMoveNote } from '../../analysis/staging-move.js';
 import type { Cluster } from '../../engine.js';
 import type { Strings } from '../../i18n/index.js';
 import { namesIn } from '../../i18n/named.js';
 import { stagingLabels } from '../../i18n/staging.js';
-import type { Action, EventView } from '../../model/index.js';
-import { askedBy, readGoalNote } from '../../model/membership-request.js';
-import { readMoveNote } from '../../model/staging-move.js';
 import { z } from '../phrases/chinese.js';
 import { describeAction, describeCluster, type Narration } from './narrate.js';
 import { Situation } from './situation.js';

@@ -1,6 +1,6 @@
 // Counts of servers and of copies, and lists of servers.
 
-import type { Tally } from '../../model/reach/connectivity.js';
+import type { Tally } from '../../analysis/reach/connectivity.js';
 import { capitalize } from '../../util/capitalize.js';
 
 /** A longer list of servers is replaced by their number. */

@@ -1,14 +1,14 @@
 // Says what came of a staging move, for the Sandbox's sentence and for a post.
 
+import { hasMajorityRule, isRuleOn } from '../../analysis/cluster/majority.js';
+import { stateAt } from '../../analysis/events/step-events.js';
+import type { EventView, FrameServer } from '../../analysis/index.js';
+import { type Milestone, type MilestoneType, milestonesAround } from '../../analysis/milestones/index.js';
+import { compareLogs, isUp } from '../../analysis/reach/connectivity.js';
+import { Reach } from '../../analysis/reach/reach.js';
+import type { RecordedMove } from '../../analysis/staging-move.js';
 import { ROLE } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { hasMajorityRule, isRuleOn } from '../../model/cluster/majority.js';
-import { stateAt } from '../../model/events/step-events.js';
-import type { EventView, FrameServer } from '../../model/index.js';
-import { type Milestone, type MilestoneType, milestonesAround } from '../../model/milestones/index.js';
-import { compareLogs, isUp } from '../../model/reach/connectivity.js';
-import { Reach } from '../../model/reach/reach.js';
-import type { RecordedMove } from '../../model/staging-move.js';
 import { leaderFor } from '../../moves/staging/offer.js';
 import { firstReplicated, isStoredElsewhere, stagedEntry } from '../../moves/staging/staged-entries.js';
 import { languageIn } from '../../util/language.js';

@@ -1,6 +1,6 @@
 // The sentences about staging moves. Whoever stages a run knows terms and entries, so these name them.
 
-import type { Tally } from '../../model/reach/connectivity.js';
+import type { Tally } from '../../analysis/reach/connectivity.js';
 import { z } from '../phrases/chinese.js';
 import { outOf, totalZh } from '../phrases/counts.js';
 import { whyRefused } from '../phrases/votes.js';

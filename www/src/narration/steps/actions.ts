@@ -1,7 +1,7 @@
 // States what an action has changed. The Events tab words the same actions as commands.
 
+import type { Action } from '../../analysis/index.js';
 import { exactMs, percent } from '../../engine/wording/notation.js';
-import type { Action } from '../../model/index.js';
 import { describeNetworkAction } from './network.js';
 import { type Phrase, say, timeRange } from './phrases.js';
 import type { Step } from './step.js';

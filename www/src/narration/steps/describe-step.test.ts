@@ -1,16 +1,16 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { Random } from '../../../../course/challenges/exercises/random.js';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { testSample } from '../../../testing/sample.js';
-import { Random } from '../../course/exercises/random.js';
+import { eventsOfStep, isVisibleStep } from '../../analysis/events/step-events.js';
+import { leaderOf } from '../../analysis/index.js';
 import { RULE_NAMES } from '../../engine/catalog/names.js';
 import type { EventData } from '../../engine/catalog/types.js';
 import { type Action, Cluster, type EventView, STATUS } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { withNames } from '../../i18n/named.js';
 import { zh } from '../../i18n/zh/index.js';
-import { eventsOfStep, isVisibleStep } from '../../model/events/step-events.js';
-import { displayOf } from '../../model/figure/display.js';
-import { leaderOf } from '../../model/index.js';
+import { displayOf } from '../../scenario/presentation/display.js';
 import { describeStep } from './describe-step.js';
 
 async function sentencesOf(text: string, names?: string[]): Promise<string> {

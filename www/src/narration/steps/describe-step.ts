@@ -1,12 +1,12 @@
 // Says in one sentence who did what in a step, and why. Import it on demand: figures must not download it.
 
+import { mainViolation } from '../../analysis/cluster/invariants.js';
+import { eventsOfStep, isMoveNote } from '../../analysis/events/step-events.js';
+import { readGoalNote } from '../../analysis/membership-request.js';
+import { readMoveNote } from '../../analysis/staging-move.js';
 import type { Run } from '../../engine/run.js';
 import { namesIn } from '../../i18n/named.js';
 import { stagingLabels } from '../../i18n/staging.js';
-import { mainViolation } from '../../model/cluster/invariants.js';
-import { eventsOfStep, isMoveNote } from '../../model/events/step-events.js';
-import { readGoalNote } from '../../model/membership-request.js';
-import { readMoveNote } from '../../model/staging-move.js';
 import { stagingMoves } from '../../moves/staging/recorded.js';
 import { languageIn } from '../../util/language.js';
 import { describeStaging } from '../staging/describe.js';

@@ -1,10 +1,10 @@
 // Sentences about timeouts, votes and changes of role.
 
+import { hasBit } from '../../analysis/cluster/configurations.js';
+import { isSpare } from '../../analysis/index.js';
+import { isCandidate } from '../../analysis/reach/connectivity.js';
 import type { VoteDenial } from '../../engine/catalog/types.js';
 import { exactMs } from '../../engine/wording/notation.js';
-import { hasBit } from '../../model/cluster/configurations.js';
-import { isSpare } from '../../model/index.js';
-import { isCandidate } from '../../model/reach/connectivity.js';
 import { isUpToDate } from '../phrases/logs.js';
 import { type VoteRefusal, whyRefused } from '../phrases/votes.js';
 import { messageNoun, NOTHING, type Phrase, say } from './phrases.js';

@@ -1,6 +1,5 @@
 // Sentences about configurations.
 
-import type { Refusals } from '../../engine/catalog/types.js';
 import {
   type Configuration,
   configurationBefore,
@@ -9,7 +8,8 @@ import {
   isMember,
   isVoter,
   storedConfigurations,
-} from '../../model/cluster/configurations.js';
+} from '../../analysis/cluster/configurations.js';
+import type { Refusals } from '../../engine/catalog/types.js';
 import { entries, joinSentences, type Phrase, say } from './phrases.js';
 import type { Step } from './step.js';
 

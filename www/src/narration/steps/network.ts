@@ -1,7 +1,7 @@
 // Sentences about actions on links and on single messages.
 
+import { type Action, isSpare } from '../../analysis/index.js';
 import { exactMs, percent } from '../../engine/wording/notation.js';
-import { type Action, isSpare } from '../../model/index.js';
 import { messageNoun, NOTHING, type Phrase, say, timeRange } from './phrases.js';
 import type { Step } from './step.js';
 

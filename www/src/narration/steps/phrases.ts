@@ -1,8 +1,8 @@
 // The parts that sentences of several subjects share.
 
+import type { VoterCount } from '../../analysis/cluster/majority.js';
 import type { MessageData } from '../../engine/catalog/types.js';
 import { exactMs } from '../../engine/wording/notation.js';
-import type { VoterCount } from '../../model/cluster/majority.js';
 import type { Language } from '../../util/language.js';
 
 /** A sentence, or a part of one, in every language. */

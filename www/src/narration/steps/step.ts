@@ -1,13 +1,13 @@
 // The facts from which the sentence about one step is made.
 
+import { countVoters, isRuleOn } from '../../analysis/cluster/majority.js';
+import { eventsOfStep, isBookkeeping, stateAt } from '../../analysis/events/step-events.js';
+import type { EventView, FrameServer } from '../../analysis/index.js';
+import { Reach } from '../../analysis/reach/reach.js';
 import type { EventData, MessageData } from '../../engine/catalog/types.js';
 import { ROLE } from '../../engine/frame.js';
 import { can, type Run, type RunState } from '../../engine/run.js';
 import type { Strings } from '../../i18n/index.js';
-import { countVoters, isRuleOn } from '../../model/cluster/majority.js';
-import { eventsOfStep, isBookkeeping, stateAt } from '../../model/events/step-events.js';
-import type { EventView, FrameServer } from '../../model/index.js';
-import { Reach } from '../../model/reach/reach.js';
 import { type SnapshotStage, snapshotStageOf } from '../../moves/next-change/snapshot-stages.js';
 import { capitalize } from '../../util/capitalize.js';
 import { shorten } from '../../util/shorten.js';

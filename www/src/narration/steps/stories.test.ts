@@ -2,13 +2,13 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { PARTITION, type SandboxLine, sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
+import type { Preset } from '../../analysis/cluster/presets.js';
+import { eventsOfStep, isVisibleStep } from '../../analysis/events/step-events.js';
+import { leaderOf } from '../../analysis/index.js';
 import { attach } from '../../devtools.js';
 import { type Action, type Cluster, type EventView, RaftError } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
-import type { Preset } from '../../model/cluster/presets.js';
-import { eventsOfStep, isVisibleStep } from '../../model/events/step-events.js';
-import { leaderOf } from '../../model/index.js';
 import { findPreviousChange, nextChange } from '../../moves/next-change/changes.js';
 import { newsFinder } from '../../moves/next-change/removed-campaigns.js';
 import { describeStep } from './describe-step.js';

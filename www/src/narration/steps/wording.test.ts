@@ -1,14 +1,14 @@
 // The sentences of particular steps, in both languages.
 
 import { expect, test } from 'vitest';
+import { Random } from '../../../../course/challenges/exercises/random.js';
 import { randomSandboxAction } from '../../../testing/random-actions.js';
 import { testSample } from '../../../testing/sample.js';
 import { PARTITION, type SandboxLine, sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
-import { Random } from '../../course/exercises/random.js';
+import { eventsOfStep } from '../../analysis/events/step-events.js';
 import { Cluster, type ClusterConfig, RaftError } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
 import { zh } from '../../i18n/zh/index.js';
-import { eventsOfStep } from '../../model/events/step-events.js';
 import { describeStep } from './describe-step.js';
 
 const sentences = (run: Cluster, step = run.frame().header.step): string[] =>

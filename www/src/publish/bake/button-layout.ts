@@ -1,9 +1,9 @@
-// The room for an author's buttons in a baked figure. panels/figure/moves.css lays them out with the same numbers.
+// The room for an author's buttons in a baked figure. figure/moves.css lays them out with the same numbers.
 
-import { parseAllow } from '../../model/figure/allow.js';
-import type { FigureOptions } from '../../model/figure/figure.js';
-import type { ButtonLine } from '../../model/text-form/parser/button-line.js';
 import { moveLabels } from '../../moves/labels.js';
+import { parseAllow } from '../../scenario/presentation/allow.js';
+import type { FigureOptions } from '../../scenario/presentation/figure.js';
+import type { ButtonLine } from '../../scenario/text-form/parser/button-line.js';
 import { widthOf } from '../../ui/graphics/letters.js';
 import type { Language } from '../../util/language.js';
 

@@ -5,16 +5,16 @@ import { blocksOf, EXAMPLE_FILES } from '../../../../tools/scripts/docs/source.m
 import { openCluster } from '../../../testing/open-cluster.js';
 import { sampledInCi } from '../../../testing/sized.js';
 import { failureOf } from '../../engine/error.js';
-import { displayOf } from '../../model/figure/display.js';
-import { VIEWS } from '../../model/figure/figure.js';
-import { captionHighlights } from '../../model/figure/highlight.js';
-import { endOf, startOf } from '../../model/figure/story.js';
-import { optionsIn } from '../../model/text-form/options.js';
-import { isAction, outline } from '../../model/text-form/outline.js';
-import { parse } from '../../model/text-form/parser/parse.js';
-import { sequenceOf, traceOf } from '../../panels/sequence/rows.js';
-import { captionMoments } from '../../state/story/story.js';
+import { displayOf } from '../../scenario/presentation/display.js';
+import { VIEWS } from '../../scenario/presentation/figure.js';
+import { captionHighlights } from '../../scenario/presentation/highlight.js';
+import { endOf, startOf } from '../../scenario/presentation/story.js';
+import { optionsIn } from '../../scenario/text-form/options.js';
+import { isAction, outline } from '../../scenario/text-form/outline.js';
+import { parse } from '../../scenario/text-form/parser/parse.js';
+import { captionMoments } from '../../store/story/story.js';
 import type { Language } from '../../util/language.js';
+import { sequenceOf, traceOf } from '../../views/sequence/rows.js';
 import { record } from '../markdown/recorder.js';
 import { captionNumbers, momentLayout, type RecordedFigure, stillAt } from '../picture/picture.js';
 

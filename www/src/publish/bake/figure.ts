@@ -2,11 +2,11 @@
 
 import { figureOf } from '../../element/attributes.js';
 import { decodeText } from '../../engine/formats/decode.js';
-import { checkAllow } from '../../model/figure/allow.js';
-import { checkKeywords } from '../../model/figure/keywords.js';
-import { withLineEndAdvice } from '../../model/text-form/advice/line-ends.js';
-import { optionsIn, optionsInFile } from '../../model/text-form/options.js';
-import { onlyTextForm } from '../../state/sources/file-text.js';
+import { checkAllow } from '../../scenario/presentation/allow.js';
+import { checkKeywords } from '../../scenario/presentation/keywords.js';
+import { withLineEndAdvice } from '../../scenario/text-form/advice/line-ends.js';
+import { optionsIn, optionsInFile } from '../../scenario/text-form/options.js';
+import { onlyTextForm } from '../../store/sources/file-text.js';
 import { type Language, languageIn } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
 import { firstViewOf } from './first-view.js';

@@ -1,8 +1,8 @@
 // What a page shows of a baked figure before any script has run. It works in Node and in a page.
 
-import { rowsRoom } from '../../element/looks/rows-room.js';
-import { showsRows } from '../../model/figure/figure.js';
-import { buttonsIn, changeMembership } from '../../model/text-form/parser/button-line.js';
+import { rowsRoom } from '../../figure/layout/rows-room.js';
+import { showsRows } from '../../scenario/presentation/figure.js';
+import { buttonsIn, changeMembership } from '../../scenario/text-form/parser/button-line.js';
 import type { Language } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
 import { pictureAttributes, runsIn } from '../picture/picture-input.js';

@@ -1,4 +1,4 @@
-// How pictures draw membership. e2e/panels/membership.spec.ts compares them with the page.
+// How pictures draw membership. e2e/views/membership.spec.ts compares them with the page.
 
 import { textContent } from 'domutils';
 import { expect, test } from 'vitest';

@@ -1,17 +1,23 @@
 // Which parts of the package a recorded figure needs. It works in Node and in a page.
 
 import { figureOf, playsRecorded } from '../../element/attributes.js';
-import { drawingHost } from '../../element/looks/figure-frame.js';
 import { can } from '../../engine/run.js';
-import { displayOf } from '../../model/figure/display.js';
-import { type FigureOptions, viewsIn } from '../../model/figure/figure.js';
-import { captionHighlights, DRAWING_NAMES, parseHighlight, reveals, targetsOf } from '../../model/figure/highlight.js';
-import { timeIn } from '../../model/figure/story.js';
-import type { RecordedRun } from '../../model/recorded/recorded-run.js';
-import { buttonsIn } from '../../model/text-form/parser/button-line.js';
-import { mostRows } from '../../panels/stage/voters/room.js';
-import { canServeFigure } from '../../state/sources/recording-in-figure.js';
+import { drawingHost } from '../../figure/layout/figure-frame.js';
+import { displayOf } from '../../scenario/presentation/display.js';
+import { type FigureOptions, viewsIn } from '../../scenario/presentation/figure.js';
+import {
+  captionHighlights,
+  DRAWING_NAMES,
+  parseHighlight,
+  reveals,
+  targetsOf,
+} from '../../scenario/presentation/highlight.js';
+import { timeIn } from '../../scenario/presentation/story.js';
+import type { RecordedRun } from '../../scenario/recorded/recorded-run.js';
+import { buttonsIn } from '../../scenario/text-form/parser/button-line.js';
+import { canServeFigure } from '../../store/sources/recording-in-figure.js';
 import type { Language } from '../../util/language.js';
+import { mostRows } from '../../views/ring/voters/room.js';
 import type { Attributes } from '../markdown/markup.js';
 import { asElement } from '../picture/picture-input.js';
 import type { Part } from './site.js';

@@ -1,7 +1,7 @@
 // What the command `preview` shows of a file: its figures as `bake` writes them.
 
 import { gzipSync } from 'node:zlib';
-import { DATA_URL } from '../../model/recorded/figure-file.js';
+import { DATA_URL } from '../../scenario/recorded/figure-file.js';
 import { styleSheet } from '../poster/style-sheet.js';
 import { bakeFigure } from './figure.js';
 import { type Appearance, attributesOf, type FileBlock, type FileBlocks, locate, warningsOf } from './page/blocks.js';

@@ -2,10 +2,10 @@
 
 import { textContent } from 'domutils';
 import { expect, test } from 'vitest';
+import { recordLabRun } from '../../../../course/go-test/record.js';
 import { STALE_APPEND, traceOf } from '../../../testing/go-traces.js';
-import { recordLabRun } from '../../course/go-test/record.js';
-import { MAX_ROWS } from '../../panels/sequence/sequence.js';
 import { measure } from '../../ui/graphics/text.js';
+import { MAX_ROWS } from '../../views/sequence/sequence.js';
 import { record } from '../markdown/recorder.js';
 import { momentLayout, type PictureOptions, pictureOf, type RecordedFigure } from '../picture/picture.js';
 import { describeProblem, drawPictures } from '../picture/picture-renderer.js';

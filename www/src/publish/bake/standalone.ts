@@ -1,6 +1,6 @@
 // Bakes a figure that has no page around it, for the Embed page's HTML file.
 
-import { toDataUrl } from '../../model/recorded/figure-file.js';
+import { toDataUrl } from '../../scenario/recorded/figure-file.js';
 import { languageIn } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
 import { runsIn } from '../picture/picture-input.js';

@@ -1,20 +1,20 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { Random } from '../../../../course/challenges/exercises/random.js';
 import { addressOf, choicesFor, figureOf, withCaptions } from '../../../app/embed-builder/choices.js';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { testSample } from '../../../testing/sample.js';
 import { sampledInCi, seedsUpTo, sized } from '../../../testing/sized.js';
-import { Random } from '../../course/exercises/random.js';
+import { leaderOf } from '../../analysis/index.js';
 import { MAX_HASH } from '../../engine/formats/link.js';
 import { type Action, type Cluster, STATUS } from '../../engine.js';
 import type { Language } from '../../i18n/index.js';
-import { leaderOf } from '../../model/index.js';
-import { Operator } from '../../state/moves/operator.js';
-import { BranchBook } from '../../state/runs/branches.js';
-import { UndoStack } from '../../state/runs/undo-stack.js';
-import { embedPageUrl } from '../../state/sharing/embedding.js';
-import { scenarioNames } from '../../state/sources/scenarios.js';
-import type { Source } from '../../state/sources/source.js';
-import { captionMoments } from '../../state/story/story.js';
+import { Operator } from '../../store/live/operator.js';
+import { BranchBook } from '../../store/runs/branches.js';
+import { UndoStack } from '../../store/runs/undo-stack.js';
+import { embedPageUrl } from '../../store/sharing/embedding.js';
+import { scenarioNames } from '../../store/sources/scenarios.js';
+import type { Source } from '../../store/sources/source.js';
+import { captionMoments } from '../../store/story/story.js';
 
 const HOME = new URL('https://example.org/');
 

@@ -1,6 +1,6 @@
 // Reads each attempt of a server to become leader, from its timeout to its result.
 
-import type { Milestone } from '../../model/milestones/index.js';
+import type { Milestone } from '../../analysis/milestones/index.js';
 import type { CaptionDraft } from './draft.js';
 
 /** A pre-vote and the election that it starts are one campaign. */

@@ -1,10 +1,10 @@
 // Tells why an election starts and how it ends, and why a leader steps down. A server that keeps failing for one reason is told once.
 
+import { stateAt } from '../../analysis/events/step-events.js';
+import type { Milestone } from '../../analysis/milestones/index.js';
+import { isCandidate } from '../../analysis/reach/connectivity.js';
+import { Reach } from '../../analysis/reach/reach.js';
 import { ROLE } from '../../engine/frame.js';
-import { stateAt } from '../../model/events/step-events.js';
-import type { Milestone } from '../../model/milestones/index.js';
-import { isCandidate } from '../../model/reach/connectivity.js';
-import { Reach } from '../../model/reach/reach.js';
 import type { Situation } from '../../narration/moves/situation.js';
 import { stagingWords } from '../../narration/staging/describe.js';
 import { type Campaign, campaignsOf } from './campaigns.js';

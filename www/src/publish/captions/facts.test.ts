@@ -1,13 +1,13 @@
 // Compares the captions of random runs with the state at their steps. Actions come in bursts, so many share a caption.
 
 import { expect } from 'vitest';
+import { Random } from '../../../../course/challenges/exercises/random.js';
 import { randomSandboxAction } from '../../../testing/random-actions.js';
 import { testSample } from '../../../testing/sample.js';
 import { seedsUpTo, sized } from '../../../testing/sized.js';
 import { captionsOf, stage } from '../../../testing/staged-posts.js';
-import { Random } from '../../course/exercises/random.js';
+import { leaderOf } from '../../analysis/index.js';
 import { type Action, type Cluster, RaftError, STATUS } from '../../engine.js';
-import { leaderOf } from '../../model/index.js';
 
 const SEEDS = seedsUpTo(sized({ ci: 20, full: 60 }));
 const SERVERS = '((?:S\\d(?:, | and )?)+|(?:[Aa]ll )?[Ff]ive servers)';

@@ -1,8 +1,8 @@
 // Chooses the caption at which a new post opens.
 
+import { isUp } from '../../analysis/reach/connectivity.js';
+import { Reach } from '../../analysis/reach/reach.js';
 import type { Cluster } from '../../engine.js';
-import { isUp } from '../../model/reach/connectivity.js';
-import { Reach } from '../../model/reach/reach.js';
 import type { Caption } from './annotations.js';
 
 /** The first generated caption at which no server can gather a majority. There is none if a safety violation outranks it. Moves the run. */

@@ -1,8 +1,8 @@
 // The sentences that only a post has. Its reader sees terms and entries in the figure, so they name them. No figure loads this file.
 
-import { EMPTY_VALUE } from '../../model/clients/empty-value.js';
-import type { LostElectionCause, Reply } from '../../model/milestones/index.js';
-import type { Tally } from '../../model/reach/connectivity.js';
+import { EMPTY_VALUE } from '../../analysis/clients/empty-value.js';
+import type { LostElectionCause, Reply } from '../../analysis/milestones/index.js';
+import type { Tally } from '../../analysis/reach/connectivity.js';
 import { isRefusal } from '../../narration/moves/strings.js';
 import { z } from '../../narration/phrases/chinese.js';
 import { capitalise, list, NOUNS, outOf, spellOut, totalZh } from '../../narration/phrases/counts.js';

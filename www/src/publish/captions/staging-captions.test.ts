@@ -3,7 +3,7 @@ import { choicesFor, figureOf, withCaptions } from '../../../app/embed-builder/c
 import { openCluster } from '../../../testing/open-cluster.js';
 import { stage } from '../../../testing/staged-posts.js';
 import type { Cluster } from '../../engine.js';
-import { embedPageUrl } from '../../state/sharing/embedding.js';
+import { embedPageUrl } from '../../store/sharing/embedding.js';
 
 const protocolEvents = (run: Cluster): string[] =>
   run.events({ limit: 100_000 }).flatMap(({ kind, text }) => (kind === 'acted' ? [] : text));

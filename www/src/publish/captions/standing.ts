@@ -1,18 +1,18 @@
 // Says how things stand, in the first caption of a post and in the last.
 
+import { stateAt } from '../../analysis/events/step-events.js';
+import type { FrameServer } from '../../analysis/index.js';
+import { Connectivity, compareLogs, isCandidate, isUp, quorumRulesOf } from '../../analysis/reach/connectivity.js';
+import { LinkHistory } from '../../analysis/reach/link-history.js';
+import { lossChanges } from '../../analysis/reach/total-loss.js';
+import { qualityOf, usualQuality } from '../../analysis/stage-facts.js';
 import { ROLE, STATUS } from '../../engine/frame.js';
 import { percent } from '../../engine/wording/notation.js';
-import { stateAt } from '../../model/events/step-events.js';
-import type { FrameServer } from '../../model/index.js';
-import { Connectivity, compareLogs, isCandidate, isUp, quorumRulesOf } from '../../model/reach/connectivity.js';
-import { LinkHistory } from '../../model/reach/link-history.js';
-import { lossChanges } from '../../model/reach/total-loss.js';
-import { qualityOf, usualQuality } from '../../model/stage-facts.js';
 import { findObstacle } from '../../narration/moves/cluster.js';
 import { describeUnreached } from '../../narration/moves/links.js';
 import { describeMembership } from '../../narration/moves/membership.js';
 import type { Situation } from '../../narration/moves/situation.js';
-import { pictureKey } from '../../state/story/story-pictures.js';
+import { pictureKey } from '../../store/story/story-pictures.js';
 import type { CaptionDraft, Topic } from './draft.js';
 import { requestSeries } from './request-series.js';
 import { describeWaiting } from './requests.js';

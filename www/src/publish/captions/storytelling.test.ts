@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { testSample } from '../../../testing/sample.js';
 import { captionsOf, stage, textsOf } from '../../../testing/staged-posts.js';
+import { Milestones } from '../../analysis/milestones/index.js';
 import type { Action } from '../../engine.js';
-import { Milestones } from '../../model/milestones/index.js';
 
 const SNAPSHOT = `crash 3; ${'write; play 50; '.repeat(4)}play 100; snapshot 1 2; restart 3; play 300`;
 const having = (texts: string[], part: string | RegExp): string[] => texts.filter((text) => text.match(part));

@@ -1,14 +1,14 @@
 // Warns of each server that `hide` names, and whose row the view `rows` cannot leave out.
 
+import { isSpare } from '../../analysis/index.js';
 import type { Run } from '../../engine/run.js';
-import { displayOf } from '../../model/figure/display.js';
-import type { FigureOptions } from '../../model/figure/figure.js';
-import { chooseRows, type KeepReason, type StoryFacts } from '../../model/figure/hidden-rows.js';
-import { hiddenOf, hideWordsIn, parseHide } from '../../model/figure/hide.js';
-import { captionHighlights } from '../../model/figure/highlight.js';
-import { endOf, type Story, startOf } from '../../model/figure/story.js';
-import { isSpare } from '../../model/index.js';
-import { atHideLine } from '../../model/text-form/advice/views.js';
+import { displayOf } from '../../scenario/presentation/display.js';
+import type { FigureOptions } from '../../scenario/presentation/figure.js';
+import { chooseRows, type KeepReason, type StoryFacts } from '../../scenario/presentation/hidden-rows.js';
+import { hiddenOf, hideWordsIn, parseHide } from '../../scenario/presentation/hide.js';
+import { captionHighlights } from '../../scenario/presentation/highlight.js';
+import { endOf, type Story, startOf } from '../../scenario/presentation/story.js';
+import { atHideLine } from '../../scenario/text-form/advice/views.js';
 
 const REASONS: Record<KeepReason, string> = {
   openEnded: 'a figure with "allow" or without an end shows every server',

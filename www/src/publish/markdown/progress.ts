@@ -1,4 +1,4 @@
-import type { RecordProgress } from '../../model/recorded/record.js';
+import type { RecordProgress } from '../../scenario/recorded/record.js';
 
 /** Each step is read from each server. With this many readings, a recording takes some seconds. */
 const LONG_RUN = 15_000;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import { RecordedRun } from '../../model/recorded/recorded-run.js';
+import { RecordedRun } from '../../scenario/recorded/recorded-run.js';
 import { progressLines } from './progress.js';
 import { compile, markup, messageOf, record, warningsIn } from './recorder.js';
 

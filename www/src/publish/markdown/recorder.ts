@@ -3,11 +3,11 @@
 // The Markdown plugins are synchronous, so they record a figure in a worker thread and wait.
 
 import { failureOf } from '../../engine/error.js';
-import { withLineEndAdvice } from '../../model/text-form/advice/line-ends.js';
-import { optionsIn } from '../../model/text-form/options.js';
-import { withoutButtons } from '../../model/text-form/parser/buttons.js';
-import { checkLength } from '../../model/text-form/parser/parse.js';
-import { isTextFormInPlace, openSource } from '../../state/sources/source.js';
+import { withLineEndAdvice } from '../../scenario/text-form/advice/line-ends.js';
+import { optionsIn } from '../../scenario/text-form/options.js';
+import { withoutButtons } from '../../scenario/text-form/parser/buttons.js';
+import { checkLength } from '../../scenario/text-form/parser/parse.js';
+import { isTextFormInPlace, openSource } from '../../store/sources/source.js';
 import { type RecordFigureOptions, recordFigure, toDataUrl } from '../record-figure.js';
 import type { Attributes } from './markup.js';
 import { checkOptions, inOptionLine } from './options.js';

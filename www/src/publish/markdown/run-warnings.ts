@@ -1,19 +1,19 @@
 // The warnings that only a run can find. A figure is run for them only if it has a line or an attribute that they are about.
 
+import { isSpare } from '../../analysis/index.js';
 import { MEMBER } from '../../engine/frame.js';
 import { can } from '../../engine/run.js';
 import type { Cluster, EventView } from '../../engine.js';
-import { parseAllow } from '../../model/figure/allow.js';
-import { displayOf } from '../../model/figure/display.js';
-import { showsRows } from '../../model/figure/figure.js';
-import { parseHide } from '../../model/figure/hide.js';
-import { targetsOf } from '../../model/figure/highlight.js';
-import { isSpare } from '../../model/index.js';
-import { leadership } from '../../model/text-form/compiler/trial.js';
-import { optionLines } from '../../model/text-form/parser/option-lines.js';
-import type { Script } from '../../model/text-form/script.js';
-import { linesOf, openSource, type Source } from '../../state/sources/source.js';
-import { runAhead } from '../../state/story/story.js';
+import { parseAllow } from '../../scenario/presentation/allow.js';
+import { displayOf } from '../../scenario/presentation/display.js';
+import { showsRows } from '../../scenario/presentation/figure.js';
+import { parseHide } from '../../scenario/presentation/hide.js';
+import { targetsOf } from '../../scenario/presentation/highlight.js';
+import { leadership } from '../../scenario/text-form/compiler/trial.js';
+import { optionLines } from '../../scenario/text-form/parser/option-lines.js';
+import type { Script } from '../../scenario/text-form/script.js';
+import { linesOf, openSource, type Source } from '../../store/sources/source.js';
+import { runAhead } from '../../store/story/story.js';
 import { type FigureAttributes, readFigure } from '../record-figure.js';
 import { keptRowWarnings } from './kept-rows.js';
 

@@ -1,10 +1,10 @@
 // The warnings of a figure, for the Embed page, the commands and the Markdown plugins.
 
-import { ignoredByViews } from '../../model/text-form/advice/views.js';
-import { optionsIn } from '../../model/text-form/options.js';
-import { withoutButtons } from '../../model/text-form/parser/buttons.js';
-import { parse } from '../../model/text-form/parser/parse.js';
-import type { Script } from '../../model/text-form/script.js';
+import { ignoredByViews } from '../../scenario/text-form/advice/views.js';
+import { optionsIn } from '../../scenario/text-form/options.js';
+import { withoutButtons } from '../../scenario/text-form/parser/buttons.js';
+import { parse } from '../../scenario/text-form/parser/parse.js';
+import type { Script } from '../../scenario/text-form/script.js';
 import type { FigureAttributes } from '../record-figure.js';
 import { inFile } from './place.js';
 import { runWarnings } from './run-warnings.js';

@@ -2,10 +2,10 @@
 
 import { textContent } from 'domutils';
 import { expect, test } from 'vitest';
+import { randomOf } from '../../../../course/grader/simulation/random.js';
 import { sized } from '../../../testing/sized.js';
-import { randomOf } from '../../course/grader/simulation/random.js';
 import { figureOf } from '../../element/attributes.js';
-import type { FigureOptions } from '../../model/figure/figure.js';
+import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import { measure } from '../../ui/graphics/text.js';
 import { all, parseHtml } from '../bake/page/html.js';
 import { asElement, runsIn } from '../bake/recording.js';

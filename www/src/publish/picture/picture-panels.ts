@@ -1,6 +1,6 @@
 // Arranges several moments as a grid of panels, each above its caption.
 
-import { type FigureOptions, viewsIn } from '../../model/figure/figure.js';
+import { type FigureOptions, viewsIn } from '../../scenario/presentation/figure.js';
 import { path } from '../../ui/graphics/marks.js';
 import { type Block, column, EMPTY, row } from '../poster/blocks.js';
 import { LIGHT } from '../poster/colours.js';

@@ -1,6 +1,6 @@
 // What a picture has to leave out, or why it cannot be drawn. The command and the Embed page each word it for their own controls.
 
-import type { ViewName } from '../../model/figure/figure.js';
+import type { ViewName } from '../../scenario/presentation/figure.js';
 import { capitalize } from '../../util/capitalize.js';
 import type { Language } from '../../util/language.js';
 

@@ -2,7 +2,7 @@
 
 import { textContent } from 'domutils';
 import { expect, test, vi } from 'vitest';
-import { RecordedRun } from '../../model/recorded/recorded-run.js';
+import { RecordedRun } from '../../scenario/recorded/recorded-run.js';
 import { fromTheRight, isRightToLeft } from '../../ui/graphics/direction.js';
 import { all, parseHtml } from '../bake/page/html.js';
 import { record } from '../markdown/recorder.js';

@@ -1,13 +1,13 @@
 // A figure's moment, or several as panels, as one SVG document that stands alone.
 
 import { figureOf } from '../../element/attributes.js';
-import { type FigureOptions, showsTitle } from '../../model/figure/figure.js';
-import { MIN_FONT } from '../../panels/stage/labels/spots.js';
-import { prepareForFigure } from '../../state/sources/recording-in-figure.js';
-import { runAhead } from '../../state/story/story.js';
+import { type FigureOptions, showsTitle } from '../../scenario/presentation/figure.js';
+import { prepareForFigure } from '../../store/sources/recording-in-figure.js';
+import { runAhead } from '../../store/story/story.js';
 import { COLOURS } from '../../ui/graphics/palette.js';
 import { HAS_CJK } from '../../ui/graphics/text.js';
 import type { Language } from '../../util/language.js';
+import { MIN_FONT } from '../../views/ring/labels/spots.js';
 import type { Attributes } from '../markdown/markup.js';
 import { type Block, centred, padded } from '../poster/blocks.js';
 import { LIGHT, tokenOf } from '../poster/colours.js';

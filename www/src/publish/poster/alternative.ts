@@ -1,20 +1,20 @@
 // The text alternatives of a poster's pictures.
 
-import { namesIn } from '../../i18n/named.js';
 import {
   type ClusterMembership,
   drawnServers,
   type MemberStatus,
   readMembership,
-} from '../../model/cluster/membership.js';
-import { isOldLeader } from '../../model/cluster/newest.js';
-import { appearance } from '../../model/index.js';
-import { isInventedCommit } from '../../model/logs/given-logs.js';
-import type { Overwritten } from '../../model/logs/log-cells.js';
-import type { Arrow } from '../../panels/diagram/history.js';
+} from '../../analysis/cluster/membership.js';
+import { isOldLeader } from '../../analysis/cluster/newest.js';
+import { appearance } from '../../analysis/index.js';
+import { namesIn } from '../../i18n/named.js';
+import { isInventedCommit } from '../../scenario/given-logs.js';
+import type { Overwritten } from '../../scenario/presentation/log-cells.js';
 import { findPartitionGroups } from '../../ui/cluster/facts.js';
 import { describeServer } from '../../ui/describe-server.js';
 import { languageIn } from '../../util/language.js';
+import type { Arrow } from '../../views/diagram/history.js';
 import type { Scene } from './view.js';
 
 /** Of a longer log, the last entries are read out. */

@@ -1,9 +1,9 @@
 // The parts of a poster or a picture, and the ways to put them together.
 
-import type { Tone } from '../../panels/drawings/parts.js';
 import { lowered } from '../../ui/graphics/caption.js';
 import { box, type Mark, type PathMark, path, type TextMark } from '../../ui/graphics/marks.js';
 import { measure, wrapped } from '../../ui/graphics/text.js';
+import type { Tone } from '../../views/drawings/parts.js';
 import { LIGHT } from './colours.js';
 import { label } from './view.js';
 

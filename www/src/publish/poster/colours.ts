@@ -1,6 +1,6 @@
 // The figure's colours, without a browser to resolve them.
 
-import { termTint } from '../../model/index.js';
+import { termTint } from '../../analysis/index.js';
 import type { Colour, Palette } from '../../ui/graphics/palette.js';
 import { COLOURS } from '../../ui/graphics/palette.js';
 import tokens from '../../ui/tokens.css?raw';

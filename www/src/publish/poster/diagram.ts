@@ -1,17 +1,17 @@
 // The space-time diagram of a poster: what has happened since the previous caption.
 
-import { diagram as en } from '../../i18n/en/panels/diagram.js';
+import { isSpare } from '../../analysis/index.js';
+import { diagram as en } from '../../i18n/en/features/diagram.js';
 import { serverNames } from '../../i18n/named.js';
-import { diagram as zh } from '../../i18n/zh/panels/diagram.js';
-import { isSpare } from '../../model/index.js';
-import { Axis } from '../../panels/diagram/axis.js';
-import { pictureOf } from '../../panels/diagram/figure.js';
-import { Geometry, gutterFor, NOTHING } from '../../panels/diagram/geometry.js';
-import { History } from '../../panels/diagram/history.js';
-import { sceneOf } from '../../panels/diagram/scene.js';
-import { captionViewport, historyAfter } from '../../panels/diagram/story.js';
-import { framing } from '../../panels/diagram/viewport.js';
+import { diagram as zh } from '../../i18n/zh/features/diagram.js';
 import { languageIn } from '../../util/language.js';
+import { Axis } from '../../views/diagram/axis.js';
+import { pictureOf } from '../../views/diagram/figure.js';
+import { Geometry, gutterFor, NOTHING } from '../../views/diagram/geometry.js';
+import { History } from '../../views/diagram/history.js';
+import { sceneOf } from '../../views/diagram/scene.js';
+import { captionViewport, historyAfter } from '../../views/diagram/story.js';
+import { framing } from '../../views/diagram/viewport.js';
 import { describeDiagram } from './alternative.js';
 import type { Block } from './blocks.js';
 import { LIGHT } from './colours.js';

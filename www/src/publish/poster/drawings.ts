@@ -1,19 +1,19 @@
 // The drawing that a highlight names. `vote` and `copies` are drawn, and the others are given as text.
 
-import { type DrawingName, targetsOf } from '../../model/figure/highlight.js';
-import { drawing as append } from '../../panels/drawings/append.js';
-import { type CopiesFacts, type Count, drawing as copies, copiesText } from '../../panels/drawings/copies.js';
-import { drawing as cow } from '../../panels/drawings/cow.js';
-import { drawing as disk } from '../../panels/drawings/disk.js';
-import type { Drawing, ViewContext } from '../../panels/drawings/drawing.js';
-import { drawing as indexes } from '../../panels/drawings/indexes.js';
-import { drawing as lease } from '../../panels/drawings/lease.js';
-import { drawing as overlap } from '../../panels/drawings/overlap.js';
-import { drawing as sessions } from '../../panels/drawings/sessions.js';
-import { type LastEntry, type VoteFacts, drawing as vote, voteText } from '../../panels/drawings/vote.js';
-import { drawing as zxid } from '../../panels/drawings/zxid.js';
+import { type DrawingName, targetsOf } from '../../scenario/presentation/highlight.js';
 import { type PathMark, path } from '../../ui/graphics/marks.js';
 import { languageIn } from '../../util/language.js';
+import { drawing as append } from '../../views/drawings/append.js';
+import { type CopiesFacts, type Count, drawing as copies, copiesText } from '../../views/drawings/copies.js';
+import { drawing as cow } from '../../views/drawings/cow.js';
+import { drawing as disk } from '../../views/drawings/disk.js';
+import type { Drawing, ViewContext } from '../../views/drawings/drawing.js';
+import { drawing as indexes } from '../../views/drawings/indexes.js';
+import { drawing as lease } from '../../views/drawings/lease.js';
+import { drawing as overlap } from '../../views/drawings/overlap.js';
+import { drawing as sessions } from '../../views/drawings/sessions.js';
+import { type LastEntry, type VoteFacts, drawing as vote, voteText } from '../../views/drawings/vote.js';
+import { drawing as zxid } from '../../views/drawings/zxid.js';
 import { sentences } from './alternative.js';
 import { type Block, centred, chip, column, EMPTY, flow, framed, padded, paragraph, row } from './blocks.js';
 import { LIGHT, tintOf } from './colours.js';

@@ -3,10 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { captionCount, POSTS, randomStory } from '../../../testing/figure-stories.js';
 import { sized } from '../../../testing/sized.js';
-import { cellPxOf, INSET, LOW_ROW_PX } from '../../panels/logs/post/plan.js';
-import { serverPosition } from '../../panels/stage/geometry/geometry.js';
-import { distanceTo, overlap, touches } from '../../panels/stage/labels/placement.js';
 import { measure } from '../../ui/graphics/text.js';
+import { cellPxOf, INSET, LOW_ROW_PX } from '../../views/logs/post/plan.js';
+import { serverPosition } from '../../views/ring/geometry/geometry.js';
+import { distanceTo, overlap, touches } from '../../views/ring/labels/placement.js';
 import { runsIn } from '../bake/recording.js';
 import { sizeOf } from '../bake/size.js';
 import { record } from '../markdown/recorder.js';

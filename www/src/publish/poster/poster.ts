@@ -1,11 +1,11 @@
 // The poster of a figure. Its views are separate pictures and its caption is text, so poster.css can lay it out for any width.
 
 import { serverNames } from '../../i18n/named.js';
-import { parseAllow } from '../../model/figure/allow.js';
-import { captionParts, mentionLooks, unbrokenParts } from '../../model/figure/caption-parts.js';
-import { type FigureOptions, showsTitle } from '../../model/figure/figure.js';
-import { momentAt } from '../../model/figure/story.js';
-import type { RecordedRun } from '../../model/recorded/recorded-run.js';
+import { parseAllow } from '../../scenario/presentation/allow.js';
+import { captionParts, mentionLooks, unbrokenParts } from '../../scenario/presentation/caption-parts.js';
+import { type FigureOptions, showsTitle } from '../../scenario/presentation/figure.js';
+import { momentAt } from '../../scenario/presentation/story.js';
+import type { RecordedRun } from '../../scenario/recorded/recorded-run.js';
 import { isRightToLeft } from '../../ui/graphics/direction.js';
 import type { Language } from '../../util/language.js';
 import { escaped } from '../bake/page/tags.js';

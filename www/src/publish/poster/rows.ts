@@ -1,7 +1,7 @@
 // The view `rows` in a picture and in a poster, with the drawing that a highlight names below it.
 
-import { DRAWING_ROOM } from '../../element/looks/rows-room.js';
-import { drawRows } from '../../panels/rows/rows.js';
+import { DRAWING_ROOM } from '../../figure/layout/rows-room.js';
+import { drawRows } from '../../views/rows/rows.js';
 import { type Block, column } from './blocks.js';
 import { LIGHT } from './colours.js';
 import { drawReason } from './drawings.js';

@@ -1,13 +1,13 @@
 // The sequence diagram of a picture or a poster, from the figure's start to the moment that is drawn.
 
-import { type FigureOptions, viewsIn } from '../../model/figure/figure.js';
-import { endOf, hasReached } from '../../model/figure/story.js';
-import type { RecordProgress } from '../../model/recorded/record.js';
-import { heightOf, layOut, type Strip } from '../../panels/sequence/layout.js';
-import { sequenceOf, traceOf } from '../../panels/sequence/rows.js';
-import { describeRows, excerpt, MAX_ROWS, type Sequence } from '../../panels/sequence/sequence.js';
-import type { Trace } from '../../panels/sequence/trace.js';
-import { wordsOf } from '../../panels/sequence/words.js';
+import { type FigureOptions, viewsIn } from '../../scenario/presentation/figure.js';
+import { endOf, hasReached } from '../../scenario/presentation/story.js';
+import type { RecordProgress } from '../../scenario/recorded/record.js';
+import { heightOf, layOut, type Strip } from '../../views/sequence/layout.js';
+import { sequenceOf, traceOf } from '../../views/sequence/rows.js';
+import { describeRows, excerpt, MAX_ROWS, type Sequence } from '../../views/sequence/sequence.js';
+import type { Trace } from '../../views/sequence/trace.js';
+import { wordsOf } from '../../views/sequence/words.js';
 import type { PictureProblem } from '../picture/picture-problems.js';
 import { sentences } from './alternative.js';
 import { type Block, column } from './blocks.js';

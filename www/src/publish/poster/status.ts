@@ -1,6 +1,6 @@
-import { mainViolation } from '../../model/cluster/invariants.js';
-import type { FigureOptions } from '../../model/figure/figure.js';
-import { rulesEverOff } from '../../state/queries/modified.js';
+import { mainViolation } from '../../analysis/cluster/invariants.js';
+import type { FigureOptions } from '../../scenario/presentation/figure.js';
+import { rulesEverOff } from '../../store/queries/modified.js';
 import type { Scene } from './view.js';
 
 export interface Badge {

@@ -1,7 +1,7 @@
 // The targets of a poster that takes taps. They keep a tap as the focus, which needs no script; element/early-tap.ts reads it.
 
-import { MIN_DISTANCE } from '../../panels/stage/geometry/geometry.js';
 import { type Mark, type Matrix, n, path } from '../../ui/graphics/marks.js';
+import { MIN_DISTANCE } from '../../views/ring/geometry/geometry.js';
 
 /** It draws nothing, and is moved with the marks of its server. */
 type Target = Mark & { server: number; radius: number };

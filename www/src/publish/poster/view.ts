@@ -1,9 +1,9 @@
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import type { Highlight } from '../../model/figure/highlight.js';
-import type { Story } from '../../model/figure/story.js';
-import type { Sequence } from '../../panels/sequence/sequence.js';
+import type { Highlight } from '../../scenario/presentation/highlight.js';
+import type { Story } from '../../scenario/presentation/story.js';
 import { type TextMark, text } from '../../ui/graphics/marks.js';
+import type { Sequence } from '../../views/sequence/sequence.js';
 import { LIGHT } from './colours.js';
 
 /** A run at the moment that is drawn. */

@@ -1,9 +1,9 @@
 // Chooses and draws the views of a poster or a picture.
 
-import { drawingHost } from '../../element/looks/figure-frame.js';
-import { BADGE_LINE, type RowsRoom } from '../../element/looks/rows-room.js';
 import { can } from '../../engine/run.js';
-import { type FigureOptions, type ViewName, viewsIn } from '../../model/figure/figure.js';
+import { drawingHost } from '../../figure/layout/figure-frame.js';
+import { BADGE_LINE, type RowsRoom } from '../../figure/layout/rows-room.js';
+import { type FigureOptions, type ViewName, viewsIn } from '../../scenario/presentation/figure.js';
 import type { PictureProblem, Substitute } from '../picture/picture-problems.js';
 import { type Block, centred, column, EMPTY, isDrawn } from './blocks.js';
 import { drawRequests, requestsOf } from './clients.js';

@@ -1,13 +1,18 @@
 // Reads from a store what decides its caption line and its highlights. The page and the films both ask here.
 
 import type { Run, RunState } from '../../engine/run.js';
-import { type Caption, type CaptionView, captionView } from '../../model/figure/caption-view.js';
-import { type Display, displayOf } from '../../model/figure/display.js';
-import { showsText, showsTitle } from '../../model/figure/figure.js';
-import { captionHighlights, type Highlight, NO_HIGHLIGHT, outdatedHighlights } from '../../model/figure/highlight.js';
-import { type Moment, momentAt } from '../../model/figure/story.js';
-import { isDefaultTitle } from '../../model/figure/title.js';
-import type { Store } from '../../state/store.js';
+import { type Caption, type CaptionView, captionView } from '../../scenario/presentation/caption-view.js';
+import { type Display, displayOf } from '../../scenario/presentation/display.js';
+import { showsText, showsTitle } from '../../scenario/presentation/figure.js';
+import {
+  captionHighlights,
+  type Highlight,
+  NO_HIGHLIGHT,
+  outdatedHighlights,
+} from '../../scenario/presentation/highlight.js';
+import { type Moment, momentAt } from '../../scenario/presentation/story.js';
+import { isDefaultTitle } from '../../scenario/presentation/title.js';
+import type { Store } from '../../store/store.js';
 
 const NOTHING: CaptionView = { coming: null, lines: [], spoken: '', highlight: NO_HIGHLIGHT };
 

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Strings } from '../../i18n/index.js';
-import type { UiState } from '../../state/ui-state.js';
+import type { UiState } from '../../store/ui-state.js';
 import { actionIcon } from '../action-icons.js';
 import { togglePopup } from './popup.js';
 import { SLIDER_MAX, sliderAt, speedAt } from './speed.js';

@@ -2,7 +2,7 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { CoreStrings } from '../../i18n/index.js';
-import { hasReached, type Moment } from '../../model/figure/story.js';
+import { hasReached, type Moment } from '../../scenario/presentation/story.js';
 import { drawIcon } from '../icons.js';
 import type { PanelContext } from '../panel.js';
 import { dispatch } from '../view.js';

@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
-import { FIGURE_FORMATS, type FigureCommand } from '../../model/commands/figure-command.js';
+import { FIGURE_FORMATS, type FigureCommand } from '../../store/commands/figure-command.js';
 
 /** A button for each format that a view is saved in. */
 export function figureButtons(

@@ -1,4 +1,4 @@
-import type { FigureCommand } from '../../model/commands/figure-command.js';
+import type { FigureCommand } from '../../store/commands/figure-command.js';
 import { escapeMarkup } from '../../util/escape.js';
 import { hashOf } from '../../util/hash.js';
 import { type Drawing, type Mark, n } from './marks.js';

@@ -1,13 +1,13 @@
-import type { RunState } from '../../engine/run.js';
-import type { CoreStrings } from '../../i18n/index.js';
 import {
   type Configuration,
   configurationBefore,
   isJoint,
   isMember,
   parseConfiguration,
-} from '../../model/cluster/configurations.js';
-import type { LogEntryView, LogWindow, ServerDetails } from '../../model/index.js';
+} from '../../analysis/cluster/configurations.js';
+import type { LogEntryView, LogWindow, ServerDetails } from '../../analysis/index.js';
+import type { RunState } from '../../engine/run.js';
+import type { CoreStrings } from '../../i18n/index.js';
 
 /** What the page and the pictures say about a log entry. */
 export interface EntryDescription {

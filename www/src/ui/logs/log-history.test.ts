@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Run } from '../../engine/run.js';
 import { Cluster } from '../../engine.js';
-import { record } from '../../model/recorded/record.js';
-import { RecordedRun } from '../../model/recorded/recorded-run.js';
+import { record } from '../../scenario/recorded/record.js';
+import { RecordedRun } from '../../scenario/recorded/recorded-run.js';
 import { LogHistory } from './log-history.js';
 
 /** A built-in scenario at the end of its script. */

@@ -1,8 +1,12 @@
+import {
+  type Configuration,
+  configurationBefore,
+  configurationIndexes,
+} from '../../analysis/cluster/configurations.js';
+import type { EventView, LogEntryView, LogWindow } from '../../analysis/index.js';
+import { EntryHistory, isSameEntry } from '../../analysis/logs/entry-history.js';
 import type { Run } from '../../engine/run.js';
-import { type Configuration, configurationBefore, configurationIndexes } from '../../model/cluster/configurations.js';
-import type { EventView, LogEntryView, LogWindow } from '../../model/index.js';
-import { EntryHistory, isSameEntry } from '../../model/logs/entry-history.js';
-import type { Overwritten } from '../../model/logs/log-cells.js';
+import type { Overwritten } from '../../scenario/presentation/log-cells.js';
 import { findSnapshotState, type SnapshotState } from './snapshots.js';
 
 /** Only a server's latest truncations leave a trace. */

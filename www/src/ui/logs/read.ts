@@ -1,10 +1,7 @@
 // Reads a part of all logs from a run, for the view and for a poster.
 
-import type { Run, RunState } from '../../engine/run.js';
-import type { CoreStrings } from '../../i18n/index.js';
-import { drawnServers, type MemberStatus, readMembership } from '../../model/cluster/membership.js';
-import { isOldLeader, newestServer } from '../../model/cluster/newest.js';
-import { type Highlight, hasEntry, reveals, targetsOf } from '../../model/figure/highlight.js';
+import { drawnServers, type MemberStatus, readMembership } from '../../analysis/cluster/membership.js';
+import { isOldLeader, newestServer } from '../../analysis/cluster/newest.js';
 import {
   appearance,
   type Frame,
@@ -12,9 +9,12 @@ import {
   isSpare,
   type LogEntryView,
   type LogWindow,
-} from '../../model/index.js';
-import { type GivenLogs, isGivenEntry } from '../../model/logs/given-logs.js';
-import type { LogRow, LogState, Overwritten } from '../../model/logs/log-cells.js';
+} from '../../analysis/index.js';
+import type { Run, RunState } from '../../engine/run.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { type GivenLogs, isGivenEntry } from '../../scenario/given-logs.js';
+import { type Highlight, hasEntry, reveals, targetsOf } from '../../scenario/presentation/highlight.js';
+import type { LogRow, LogState, Overwritten } from '../../scenario/presentation/log-cells.js';
 import { describeLogRow } from '../describe-server.js';
 import { commitsOf } from './commits.js';
 import { describeEntry, describeWindow, type EntryDescription } from './labels.js';

@@ -1,8 +1,8 @@
 // What a snapshot holds, and what its cell says.
 
+import type { LogWindow } from '../../analysis/index.js';
 import { can, type Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
-import type { LogWindow } from '../../model/index.js';
 
 export interface SnapshotState {
   pairs: [key: string, value: string][];

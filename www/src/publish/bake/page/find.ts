@@ -14,9 +14,9 @@ import {
   type Tree,
   textOf,
 } from '../../../element/fence-markup.js';
-import { normalAttributes } from '../../../model/figure/attribute-values.js';
-import { CHILD_SCRIPT } from '../../../model/figure/script-in-place.js';
-import { optionsIn } from '../../../model/text-form/options.js';
+import { normalAttributes } from '../../../scenario/presentation/attribute-values.js';
+import { CHILD_SCRIPT } from '../../../scenario/presentation/script-in-place.js';
+import { optionsIn } from '../../../scenario/text-form/options.js';
 import type { Attributes } from '../../markdown/markup.js';
 import { all, closest, first, lineage, locationOf, matches } from './html.js';
 

@@ -1,6 +1,6 @@
 // Refuses a `raft` block of megabytes before its page is parsed, because the parser needs tens of bytes for each character.
 
-import { MAX_CHARACTERS } from '../../../model/text-form/parser/parse.js';
+import { MAX_CHARACTERS } from '../../../scenario/text-form/parser/parse.js';
 import { refuseLongText } from '../../markdown/recorder.js';
 import { codeBlocks, isMarked, isOptedOut, textOfBlock } from './find.js';
 import { first, PRE_ELEMENTS, parseHtml } from './html.js';

@@ -1,7 +1,7 @@
 // Warns of code blocks that are written in the text form, but whose language a highlighter has removed or renamed.
 
 import type { Document, Element } from 'domhandler';
-import { parse } from '../../../model/text-form/parser/parse.js';
+import { parse } from '../../../scenario/text-form/parser/parse.js';
 import type { Note } from '../site.js';
 import { codeBlocks, type Found, isMarked, isOptedOut, textOfBlock } from './find.js';
 import { all, locationOf, PRE_ELEMENTS } from './html.js';

@@ -1,6 +1,6 @@
 // Writes the figures into a page, with the tags that they need.
 
-import { DATA_URL } from '../../../model/recorded/figure-file.js';
+import { DATA_URL } from '../../../scenario/recorded/figure-file.js';
 import { styleSheet } from '../../poster/style-sheet.js';
 import { ADDED, checkContent } from '../content.js';
 import { TAG } from './find.js';

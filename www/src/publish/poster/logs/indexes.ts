@@ -1,11 +1,11 @@
 // A table of the log indexes that a highlight asks for.
 
+import { appearance, type FrameServer, isSpare } from '../../../analysis/index.js';
 import { serverNames } from '../../../i18n/named.js';
-import { type Detail, reveals } from '../../../model/figure/highlight.js';
-import { appearance, type FrameServer, isSpare } from '../../../model/index.js';
-import { indexFacts } from '../../../panels/drawings/indexes.js';
+import { type Detail, reveals } from '../../../scenario/presentation/highlight.js';
 import { fittedNames } from '../../../ui/graphics/names.js';
 import { commitsOf } from '../../../ui/logs/commits.js';
+import { indexFacts } from '../../../views/drawings/indexes.js';
 import { sentences } from '../alternative.js';
 import { type Block, column, EMPTY, framed, padded, paragraph, row } from '../blocks.js';
 import { LIGHT } from '../colours.js';

@@ -1,12 +1,12 @@
 // The height that a baked figure reserves for its logs. The logs are then laid out for that height.
 
-import { drawnServers, readMembership } from '../../../model/cluster/membership.js';
-import { reveals } from '../../../model/figure/highlight.js';
-import { readStoryLogs } from '../../../panels/logs/post/story.js';
+import { drawnServers, readMembership } from '../../../analysis/cluster/membership.js';
+import { reveals } from '../../../scenario/presentation/highlight.js';
 import { measure } from '../../../ui/graphics/text.js';
 import { commitsOf } from '../../../ui/logs/commits.js';
 import { linesOfLabel } from '../../../ui/logs/labels.js';
 import { contextAt } from '../../../ui/logs/step-context.js';
+import { readStoryLogs } from '../../../views/logs/post/story.js';
 import { chip, isDrawn } from '../blocks.js';
 import { drawRequests } from '../clients.js';
 import type { Scene } from '../view.js';

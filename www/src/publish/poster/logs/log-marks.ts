@@ -1,8 +1,12 @@
-// Paints the logs of a poster or a picture. panels/logs/post has decided every text and its place.
+// Paints the logs of a poster or a picture. views/logs/post has decided every text and its place.
 
-import { reveals } from '../../../model/figure/highlight.js';
-import { LETTER, type Mark as LogMark, roleLetter } from '../../../model/logs/log-cells.js';
-import { type LegendItem, type PlacedLegend, SAMPLE_GAP, STRUCK_SAMPLE } from '../../../panels/logs/post/legend.js';
+import { reveals } from '../../../scenario/presentation/highlight.js';
+import { LETTER, type Mark as LogMark, roleLetter } from '../../../scenario/presentation/log-cells.js';
+import { hatchLines } from '../../../ui/graphics/hatching.js';
+import { box, type Mark, n, type PathMark, path } from '../../../ui/graphics/marks.js';
+import { measure } from '../../../ui/graphics/text.js';
+import { struckParts } from '../../../ui/logs/labels.js';
+import { type LegendItem, type PlacedLegend, SAMPLE_GAP, STRUCK_SAMPLE } from '../../../views/logs/post/legend.js';
 import {
   cellPxOf,
   DOT_PX,
@@ -12,18 +16,14 @@ import {
   type LogsLayout,
   NAME_FONT,
   SMALL,
-} from '../../../panels/logs/post/plan.js';
+} from '../../../views/logs/post/plan.js';
 import {
   type CellText,
   type DrawnCell,
   type DrawnLogs,
   type DrawnRow,
   EDGE_SIGNS,
-} from '../../../panels/logs/post/step.js';
-import { hatchLines } from '../../../ui/graphics/hatching.js';
-import { box, type Mark, n, type PathMark, path } from '../../../ui/graphics/marks.js';
-import { measure } from '../../../ui/graphics/text.js';
-import { struckParts } from '../../../ui/logs/labels.js';
+} from '../../../views/logs/post/step.js';
 import { moved } from '../blocks.js';
 import { LIGHT, tintOf } from '../colours.js';
 import { BOLD, label, QUIET, type Scene } from '../view.js';

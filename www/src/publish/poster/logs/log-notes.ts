@@ -1,8 +1,8 @@
 // The lines below the logs of a poster or a picture.
 
-import { hasEntry } from '../../../model/figure/highlight.js';
-import type { LogWindow } from '../../../model/index.js';
-import { isGivenEntry } from '../../../model/logs/given-logs.js';
+import type { LogWindow } from '../../../analysis/index.js';
+import { isGivenEntry } from '../../../scenario/given-logs.js';
+import { hasEntry } from '../../../scenario/presentation/highlight.js';
 import { abridged } from '../../../ui/graphics/abridge.js';
 import { widthOf } from '../../../ui/graphics/letters.js';
 import { describeEntry } from '../../../ui/logs/labels.js';

@@ -1,7 +1,7 @@
 // The columns and the legend of the logs in a post.
 
 import { expect, test } from 'vitest';
-import { placeLegend } from '../../../panels/logs/post/legend.js';
+import { placeLegend } from '../../../views/logs/post/legend.js';
 import { record } from '../../markdown/recorder.js';
 import { pictureOf, stillAt } from '../../picture/picture.js';
 import { recordFigure } from '../../record-figure.js';

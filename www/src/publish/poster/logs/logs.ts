@@ -1,11 +1,15 @@
 // The logs of a poster or a picture. A poster has the cells of its figure, and a picture continues in further bands.
 
-import { targetsOf } from '../../../model/figure/highlight.js';
-import type { Story } from '../../../model/figure/story.js';
-import type { Span } from '../../../panels/logs/axis.js';
-import { fitLogs } from '../../../panels/logs/post/fit.js';
-import { type LegendItem, placeLegend } from '../../../panels/logs/post/legend.js';
-import { needsAt } from '../../../panels/logs/post/needs.js';
+import { targetsOf } from '../../../scenario/presentation/highlight.js';
+import type { Story } from '../../../scenario/presentation/story.js';
+import { measure } from '../../../ui/graphics/text.js';
+import { LogHistory } from '../../../ui/logs/log-history.js';
+import { snapshotForms } from '../../../ui/logs/snapshots.js';
+import { contextAt, type StepContext } from '../../../ui/logs/step-context.js';
+import type { Span } from '../../../views/logs/axis.js';
+import { fitLogs } from '../../../views/logs/post/fit.js';
+import { type LegendItem, placeLegend } from '../../../views/logs/post/legend.js';
+import { needsAt } from '../../../views/logs/post/needs.js';
 import {
   GAP,
   INDEXES_PX,
@@ -19,13 +23,9 @@ import {
   SMALL,
   TIGHT_ROW_PX,
   widthAt,
-} from '../../../panels/logs/post/plan.js';
-import { type DrawnLogs, logsAt } from '../../../panels/logs/post/step.js';
-import { readStoryLogs, type StoryLogs, standingMarks, subjectsAt } from '../../../panels/logs/post/story.js';
-import { measure } from '../../../ui/graphics/text.js';
-import { LogHistory } from '../../../ui/logs/log-history.js';
-import { snapshotForms } from '../../../ui/logs/snapshots.js';
-import { contextAt, type StepContext } from '../../../ui/logs/step-context.js';
+} from '../../../views/logs/post/plan.js';
+import { type DrawnLogs, logsAt } from '../../../views/logs/post/step.js';
+import { readStoryLogs, type StoryLogs, standingMarks, subjectsAt } from '../../../views/logs/post/story.js';
 import { describeLogs, sentences } from '../alternative.js';
 import { type Block, chip, column, EMPTY, moved } from '../blocks.js';
 import type { Scene } from '../view.js';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { figureOf } from '../../../element/attributes.js';
 import { MESSAGE_KIND } from '../../../engine/frame.js';
-import type { FigureOptions } from '../../../model/figure/figure.js';
+import type { FigureOptions } from '../../../scenario/presentation/figure.js';
 import { messagesAtRest } from '../../../ui/cluster/at-rest.js';
 import { asElement, runsIn } from '../../bake/recording.js';
 import { record } from '../../markdown/recorder.js';

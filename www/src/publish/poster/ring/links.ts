@@ -1,12 +1,12 @@
 // The links of a poster's ring, and the walls of a partition.
 
-import type { ClusterMembership } from '../../../model/cluster/membership.js';
-import { targetsOf } from '../../../model/figure/highlight.js';
-import { type Geometry, type Point, serverPosition } from '../../../panels/stage/geometry/geometry.js';
-import { APART, alongLink, linkPath, tip } from '../../../panels/stage/geometry/link-path.js';
-import { between, distance } from '../../../panels/stage/geometry/walls.js';
+import type { ClusterMembership } from '../../../analysis/cluster/membership.js';
+import { targetsOf } from '../../../scenario/presentation/highlight.js';
 import { unlinkedServers } from '../../../ui/describe-server.js';
 import { n, type PathMark, path } from '../../../ui/graphics/marks.js';
+import { type Geometry, type Point, serverPosition } from '../../../views/ring/geometry/geometry.js';
+import { APART, alongLink, linkPath, tip } from '../../../views/ring/geometry/link-path.js';
+import { between, distance } from '../../../views/ring/geometry/walls.js';
 import { LIGHT } from '../colours.js';
 import type { Scene } from '../view.js';
 

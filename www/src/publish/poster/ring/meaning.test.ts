@@ -2,11 +2,11 @@
 
 import { describe, expect, test } from 'vitest';
 import { shownValues } from '../../../../testing/shown-values.js';
-import { minimumSize, serverPosition } from '../../../panels/stage/geometry/geometry.js';
-import { distance, firstWall } from '../../../panels/stage/geometry/walls.js';
-import { type Box, distanceTo, overlap } from '../../../panels/stage/labels/placement.js';
-import { countKey } from '../../../panels/stage/messages/flights.js';
-import { NOTE } from '../../../panels/stage/states.js';
+import { minimumSize, serverPosition } from '../../../views/ring/geometry/geometry.js';
+import { distance, firstWall } from '../../../views/ring/geometry/walls.js';
+import { type Box, distanceTo, overlap } from '../../../views/ring/labels/placement.js';
+import { countKey } from '../../../views/ring/messages/flights.js';
+import { NOTE } from '../../../views/ring/states.js';
 import { record } from '../../markdown/recorder.js';
 import { stillAt } from '../../picture/picture.js';
 import type { Scene } from '../view.js';

@@ -1,4 +1,4 @@
-import { asksForVoters, mostRows, tableHeight, USUAL_ROWS } from '../../../panels/stage/voters/room.js';
+import { asksForVoters, mostRows, tableHeight, USUAL_ROWS } from '../../../views/ring/voters/room.js';
 import type { Scene } from '../view.js';
 
 /** The greatest height of a baked figure's ring. */

@@ -1,0 +1,51 @@
+import type { Applied, Explanation } from '../../../analysis/algorithm/types.js';
+import type { Cluster } from '../../../engine.js';
+import { loadModule } from '../../../store/failure.js';
+import { childHost, type PanelContext } from '../../../ui/panel.js';
+import type { Wording } from '../wording.js';
+
+/** Opens and closes Step through. Its code is downloaded at the first use. */
+export class StepThrough {
+  readonly #context: PanelContext;
+  readonly #wording: Wording;
+  #element: HTMLElement | undefined;
+  /** Only the latest request may open the view. */
+  #requests = 0;
+
+  constructor(context: PanelContext, wording: Wording) {
+    this.#context = context;
+    this.#wording = wording;
+  }
+
+  /** Resolves to a notice for the user. */
+  async open(cluster: Cluster, explanation: Explanation, event: number, selected: Applied): Promise<string> {
+    const { store, t } = this.#context;
+    this.close();
+    const request = this.#requests;
+    store.say(t.debugLoading);
+    const { traceLines, stepWords, StepThroughView } = await loadModule(import('./index.js'));
+    const trace = request === this.#requests ? await traceLines(cluster, event, { server: explanation.server }) : null;
+    if (store.state.notice.text === t.debugLoading) store.say('');
+    if (!trace || request !== this.#requests) return '';
+    const words = stepWords(t.tag);
+    if (trace.lines.length === 0) return words.noHandler;
+    this.#element = new StepThroughView(childHost(this.#context, 'step-through'), {
+      trace,
+      explanation,
+      selected,
+      wording: this.#wording,
+      words,
+      onClose: () => this.close(),
+    }).root;
+    return '';
+  }
+
+  close(): void {
+    this.#requests++;
+    const { root } = this.#context;
+    const wasOpen = this.#element !== undefined;
+    this.#element?.remove();
+    this.#element = undefined;
+    if (wasOpen) root.querySelector<HTMLElement>('[data-do="step-through"]')?.focus();
+  }
+}

@@ -1,0 +1,5 @@
+// All that Step through downloads at its first use, besides the debug engine.
+
+export { traceLines } from '../../debug-engine/trace-lines.js';
+export { stepWords } from './strings.js';
+export { StepThroughView } from './view.js';

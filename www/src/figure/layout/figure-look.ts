@@ -1,0 +1,42 @@
+import { can } from '../../engine/run.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { type FigureOptions, showsTitle, viewsIn } from '../../scenario/presentation/figure.js';
+import { playbackCommands } from '../../shell/keyboard.js';
+import type { Look, Panels } from '../../shell/look.js';
+import { hasEngine } from '../../store/sources/has-engine.js';
+import type { Store } from '../../store/store.js';
+import { drawingHost, figureFrame, hasDrawing, runFrame, VIEW_PANELS } from './figure-frame.js';
+
+/** A figure: the views that its options name, a caption and one line of controls. */
+export function figureLook(
+  store: Store,
+  figure: FigureOptions,
+  t: CoreStrings,
+  panels: Panels,
+  styles: CSSStyleSheet,
+): Look {
+  const { state } = store;
+  const needsEngine = (key: string) => key === '?' || (key === 'q' && !can(store.run, 'events'));
+  const title = () => (store.run && showsTitle(figure) ? t.words(store.run.experiment.title) : '');
+  return {
+    ...panels,
+    styles,
+    kind: figure.isLesson ? 'lesson' : 'figure',
+    keys: (press, situation) => (needsEngine(press.key) && !hasEngine() ? null : playbackCommands(press, situation)),
+    frame: (props) => figureFrame(props, figure, t, runFrame, title()),
+    visible: () => [
+      'status',
+      ...viewsIn(figure.show).map((view) => (view === 'caption' ? view : VIEW_PANELS[view])),
+      drawingHost(figure.show) !== undefined && hasDrawing(state) && 'drawing',
+      figure.controls && 'controls',
+      state.help && 'help',
+    ],
+  };
+}
+
+/** The second run of a figure that compares two. It shares the caption and the controls of the first. */
+export const secondRunLook = (look: Look, figure: FigureOptions): Look => ({
+  ...look,
+  frame: (props) => runFrame(props, figure),
+  visible: () => look.visible().filter((name) => name !== 'caption' && name !== 'controls'),
+});

@@ -1,0 +1,24 @@
+import { html, nothing, render } from 'lit';
+import { mainViolation } from '../analysis/cluster/invariants.js';
+import type { CoreStrings } from '../i18n/index.js';
+import type { PanelContext, RunPanel } from '../ui/panel.js';
+
+/** Says that a figure's run is not Raft as published, and which property it has violated. */
+export function mount({ store, t, root }: PanelContext<CoreStrings>): RunPanel {
+  return {
+    update() {
+      const { scenario, rules, rulesOff, violations } = store.summary;
+      const rule = root.closest('.compared') && rules.find(({ name }) => name === scenario.rule);
+      const violation = mainViolation(violations, scenario.breaks);
+      const label = rule
+        ? html`<b title=${t.ruleName(rule.name)}>${t.figure.withRule(rule.on, t.ruleName(rule.name))}</b>`
+        : rulesOff.length > 0
+          ? html`<span class="modified" title=${t.modifiedHint(rulesOff.map(({ name }) => t.ruleName(name)))}>${t.modified(rulesOff.length)}</span>`
+          : nothing;
+      render(
+        html`${label}${violation ? html`<span class="violated">${t.figure.violated(t.invariantName(violation.invariant, violation.name), violation.invariant)}</span>` : nothing}`,
+        root,
+      );
+    },
+  };
+}

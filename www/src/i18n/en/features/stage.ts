@@ -1,0 +1,90 @@
+import type { Membership, WayState } from '../../../analysis/stage-facts.js';
+import { span } from '../../ranges.js';
+
+/** Strings of the stage. */
+export const cluster = {
+  lost: { chance: 'lost', cut: 'cut', crashed: 'down', dropped: 'dropped', full: 'queue full' },
+  linkQuality: ({ latencyMs, lossPermille }: Pick<WayState, 'latencyMs' | 'lossPermille'>): string =>
+    [
+      ...(latencyMs ? [`${span(latencyMs)} ms`] : []),
+      ...(lossPermille === null ? [] : [`${lossPermille / 10}% loss`]),
+    ].join(' · '),
+  linkLabel: (a: number, b: number, there: WayState, back: WayState): string => {
+    const one = way(there);
+    const other = way(back);
+    return one === other
+      ? `Link S${a} – S${b}, ${one}`
+      : `Link S${a} – S${b}; from S${a} to S${b}: ${one}; from S${b} to S${a}: ${other}`;
+  },
+  allLinks: (quality: string): string => `All links: ${quality}`,
+  wall: 'partition',
+
+  oldLeader: 'Old leader',
+  learner: 'Learner',
+  /** Follows another role. */
+  learnerNote: 'learner',
+  outsider: 'not a member',
+  leaving: 'leaving',
+  removed: 'removed',
+  behind: (entries: number): string => `${entries} ${entries === 1 ? 'entry' : 'entries'} behind`,
+  /** A candidate's votes in one half of a joint configuration. */
+  half: {
+    old: (granted: number, voters: number): string => `old ${granted} of ${voters}`,
+    new: (granted: number, voters: number): string => `new ${granted} of ${voters}`,
+  },
+  /** `null` stands for all servers. */
+  /** Commands that are only labels, in a server's state. */
+  applied: (labels: string[]): string => `applied ${labels.join(', ')}`,
+  stateOf: (servers: string | null, values: string) => `${servers ?? 'All servers'}: ${values}`,
+  writingSnapshot: (percent: number): string => `writing snapshot ${percent}%`,
+  receivingSnapshot: (percent: number): string => `snapshot ${percent}%`,
+  serverNotes: (notes: {
+    elected: boolean;
+    commits: boolean;
+    member: Membership | null;
+    picked: boolean;
+    isOld?: boolean;
+  }): string[] => [
+    ...(notes.isOld ? ['old leader'] : []),
+    ...(notes.picked ? ['picked for one side of a partition'] : []),
+    ...(notes.member && notes.member !== 'outsider' ? [MEMBERS[notes.member]] : []),
+    ...(notes.elected ? ['in the quorum of the last election'] : []),
+    ...(notes.commits ? ['in the quorum of the last commit'] : []),
+  ],
+
+  cardAt: (client: string, server: string): string => `${client} at ${server}`,
+  clientsNotShown: (count: number): string => `${count} ${count === 1 ? 'client' : 'clients'} not shown`,
+  clientLabel: (name: string, server: number | null, request: string): string =>
+    `Client ${name}${server === null ? '' : ` at S${server}`}: ${request}`,
+  answer: {
+    ok: 'OK',
+    fail: 'failed',
+    unknown: 'unknown',
+    mismatch: 'no match',
+    stale: (value: string): string => `${value} (stale)`,
+  },
+
+  noVote: 'no vote',
+  quorumKey: {
+    elected: (leader: number): string => `elected S${leader}`,
+    commits: (index: number): string => `counted for #${index}`,
+    both: 'in both',
+  },
+};
+
+const MEMBERS = {
+  old: 'votes in the old configuration only',
+  new: 'votes in the new configuration only',
+  both: 'votes in both configurations',
+  learner: 'learner without a vote',
+};
+
+function way(state: WayState): string {
+  const words = [
+    ...(state.cut ? ['cut'] : []),
+    ...(state.held ? ['holding messages'] : []),
+    ...(state.flapping ? ['flapping'] : []),
+    cluster.linkQuality(state),
+  ].filter((word) => word !== '');
+  return words.length === 0 ? 'connected' : words.join(', ');
+}

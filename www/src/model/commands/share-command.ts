@@ -1,9 +1,0 @@
-import type { ExportFormat } from '../index.js';
-
-export type ShareCommand =
-  | { do: 'link' }
-  | { do: 'embed' }
-  | { do: 'recording' }
-  /** The recording is being dragged out of the browser. */
-  | { do: 'drag'; data: DataTransfer }
-  | { do: 'export'; format: ExportFormat };

@@ -1,5 +1,0 @@
-// All that Step through downloads at its first use, besides the debug engine.
-
-export { traceLines } from '../../../devtools/debug-engine/trace-lines.js';
-export { stepWords } from './strings.js';
-export { StepThroughView } from './view.js';

@@ -1,0 +1,236 @@
+import { html, nothing, render, type TemplateResult } from 'lit';
+import { readMembership } from '../../analysis/cluster/membership.js';
+import { isOldLeader } from '../../analysis/cluster/newest.js';
+import {
+  type Action,
+  appearance,
+  type Frame,
+  type FrameServer,
+  type LogEntryView,
+  type MessageView,
+  type Selection,
+  type ServerView,
+} from '../../analysis/index.js';
+import { can, type Run } from '../../engine/run.js';
+import { PanelView } from '../../ui/view.js';
+import { messageActions } from './message-actions.js';
+import { messageFate, messageNotes, removalNotes, serverNotes } from './notes.js';
+
+/** The entries of an AppendEntries that are listed. */
+const MAX_ENTRIES = 20;
+/** So many peers fit side by side, if their names have at most so many characters. */
+const SIDE_BY_SIDE = { peers: 4, characters: 8 };
+
+export interface InspectorState {
+  run: Run;
+  frame: Frame;
+  selection: Selection | null;
+  server: ServerView | null;
+  message: MessageView | null;
+}
+
+/** The state of the selected server, message or link, and its common actions. */
+export class InspectorView extends PanelView {
+  update({ run, frame, selection, server, message }: InspectorState): void {
+    const isCluster = can(run, 'cluster');
+    const { t } = this;
+    let content: TemplateResult;
+    if (selection?.kind === 'server' && server) {
+      content = this.#server(run, server, frame.servers[server.id - 1] as FrameServer, isCluster);
+    } else if (selection?.kind === 'message') {
+      content = message ? this.#message(message) : html`<p class="quiet">${messageFate(run, selection.id, t)}</p>`;
+    } else if (selection?.kind === 'link') {
+      content = this.#link(frame, selection.a, selection.b);
+    } else {
+      content = html`<p class="quiet">${t.nothingSelected}</p>`;
+    }
+    const { focused } = this;
+    render(content, this.root);
+    // If the focused button is gone, the focus would move to Crash, where the next Space or Enter does harm.
+    if (isCluster && focused && !focused.isConnected) this.root.querySelector('h3')?.focus({ preventScroll: true });
+  }
+
+  #button(action: Action, label: string, applies = true): TemplateResult {
+    return html`<button type="button" class="small" data-act=${action.type} ?disabled=${!applies} @click=${() => this.emit('act', action)}>${label}</button>`;
+  }
+
+  #menuButton(server: number): TemplateResult {
+    const open = ({ currentTarget, detail }: MouseEvent) =>
+      this.emit('serverMenu', { server, opener: currentTarget as HTMLElement, byKeyboard: detail === 0 });
+    return html`<button type="button" class="small" aria-haspopup="menu" @click=${open}>${this.t.inspect.serverMenu}</button>`;
+  }
+
+  #whyButton(subject: Selection): TemplateResult {
+    return html`<button type="button" class="small" data-do="askWhy" @click=${() => this.emit('why', subject)}>${this.t.why}</button>`;
+  }
+
+  #serverButtons({ id, status }: ServerView, isCluster: boolean): TemplateResult {
+    const why = this.#whyButton({ kind: 'server', id });
+    if (!isCluster) return html`<div class="buttons">${why}</div>`;
+    const type = status === 'crashed' ? 'restart' : 'crash';
+    const crash = this.#button({ type, server: id }, this.t.cluster.menu[type]);
+    return html`<div class="buttons short">${crash} ${why} ${this.#menuButton(id)}</div>`;
+  }
+
+  #server(run: Run, server: ServerView, raw: FrameServer, isCluster: boolean): TemplateResult {
+    const { t } = this;
+    const { id } = server;
+    const look = appearance(raw);
+    const isRemoved = readMembership(run).servers[id - 1]?.exit === 'removed';
+    return html`
+      <h3 tabindex=${isCluster ? -1 : nothing}><span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span> ${t.serverTitle(id, look)}${isRemoved ? ` · ${t.cluster.removed}` : ''}</h3>
+      ${this.#serverButtons(server, isCluster)}
+      ${isOldLeader(raw, run.frame()) ? note(t.inspect.oldLeader(t.serverName(id))) : nothing}
+      ${isCluster ? removalNotes(run, id, t).map(note) : nothing}
+      <div class="server-state">
+        <div>${this.#disk(server, raw)} ${serverNotes(run, server, t).map(note)}</div>
+        <div>${this.#memory(server, raw)}</div>
+      </div>
+      ${server.progress.length > 0 ? this.#progress(server) : nothing}
+    `;
+  }
+
+  /** What survives a crash. */
+  #disk({ durable, disk, snapshot }: ServerView, raw: FrameServer): TemplateResult {
+    const { t } = this;
+    const words = t.inspect;
+    // The engine does not report the term of the last persisted entry; it is known when disk and memory agree.
+    const isSynced = durable.lastIndex === raw.lastIndex && disk.waiting === 0;
+    const last =
+      isSynced || durable.lastIndex === 0
+        ? t.lastEntry(durable.lastIndex, raw.lastTerm)
+        : words.index(durable.lastIndex);
+    return html`
+      <h4>${words.onDisk}</h4>
+      <dl class="state-fields" data-kept="disk">
+        ${field('currentTerm', durable.currentTerm)} ${field('votedFor', this.#name(durable.votedFor))}
+        ${field(words.lastEntry, last)} ${snapshot ? field(t.snapshot, t.snapshotFact(snapshot)) : nothing}
+        ${disk.lies ? field('fsync', words.unreliable) : nothing}
+      </dl>
+    `;
+  }
+
+  /** What a crash loses, including persistent state that has not reached the disk. */
+  #memory(server: ServerView, raw: FrameServer): TemplateResult {
+    const { t } = this;
+    const words = t.inspect;
+    const heading = html`<h4>${words.inMemory}</h4>`;
+    if (server.status === 'crashed') return html`${heading}<p class="quiet">${words.lost}</p>`;
+    const { durable, currentTerm, votedFor } = server;
+    const unsaved = (name: string, value: string | number) =>
+      field(name, html`${value} <span class="unsaved">${words.notOnDisk}</span>`);
+    const state = Object.entries(server.state).map(([key, value]) => html`<code>${key} = ${value}</code> `);
+    return html`
+      ${heading}
+      <dl class="state-fields" data-kept="memory">
+        ${field('commitIndex', server.commitIndex)} ${field('lastApplied', server.lastApplied)}
+        ${field(t.leaderKnown, this.#name(server.leader))} ${field(t.voters, t.configuration(server.configuration))}
+        ${field(t.stateMachine, state.length === 0 ? t.empty : state)}
+        ${server.snapshotBegun === null ? nothing : field(t.takingSnapshot, t.upTo(server.snapshotBegun))}
+        ${server.lease === null ? nothing : field(t.lease, server.lease ? t.leaseHeld : t.none)}
+        ${currentTerm === durable.currentTerm ? nothing : unsaved('currentTerm', currentTerm)}
+        ${votedFor === durable.votedFor ? nothing : unsaved('votedFor', this.#name(votedFor))}
+        ${raw.lastIndex === durable.lastIndex ? nothing : unsaved(words.lastEntry, t.lastEntry(raw.lastIndex, raw.lastTerm))}
+      </dl>
+    `;
+  }
+
+  #progress({ progress }: ServerView): TemplateResult {
+    const { t } = this;
+    const peers = progress.map(({ server }) => t.serverName(server));
+    const fields = ['nextIndex', 'matchIndex', t.progressState];
+    const values = progress.map((peer) => [peer.nextIndex, peer.matchIndex, t.progressWord(peer)]);
+    const isSideBySide =
+      peers.length <= SIDE_BY_SIDE.peers && peers.every(({ length }) => length <= SIDE_BY_SIDE.characters);
+    const [columns, rows] = isSideBySide ? [peers, fields] : [fields, peers];
+    const cell = (row: number, column: number) =>
+      html`<td>${isSideBySide ? values[column]?.[row] : values[row]?.[column]}</td>`;
+    return html`
+      <table aria-label=${t.progressCaption}>
+        <thead><tr>${[t.progressCaption, ...columns].map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
+        <tbody>
+          ${rows.map((name, row) => html`<tr><th scope="row">${name}</th>${columns.map((_, column) => cell(row, column))}</tr>`)}
+        </tbody>
+      </table>
+    `;
+  }
+
+  #message(message: MessageView): TemplateResult {
+    const { t } = this;
+    const { type: _, ...fields } = message.rpc;
+    return html`
+      <h3>${message.kind} ${this.t.serverName(message.from)} → ${this.t.serverName(message.to)}</h3>
+      ${messageActions(t, message, (action) => this.emit('act', action))}
+      ${messageNotes(message, t).map(note)}
+      <h4>${t.inspect.rpcFields}</h4>
+      <dl class="state-fields" data-rpc>
+        ${Object.entries(fields).map(([name, value]) => field(name, this.#rpcValue(name, value)))}
+      </dl>
+      <h4>${t.inspect.delivery}</h4>
+      <dl class="state-fields">
+        ${field(t.sentAt, t.ms(message.sentMs))}
+        ${field(t.arrivesAt, message.arrivesMs === null ? t.held : t.ms(message.arrivesMs))}
+      </dl>
+      <button type="button" class="small" data-do="why" @click=${() => this.emit('explain', message.sentEvent)}>${t.whySent}</button>
+    `;
+  }
+
+  #rpcValue(name: string, value: unknown): unknown {
+    const { t } = this;
+    if (value === null) return t.none;
+    switch (name) {
+      case 'leaderId':
+      case 'candidateId':
+        return t.serverName(value as number);
+      case 'configuration':
+        return t.configuration(value as ServerView['configuration']);
+      case 'data':
+        return t.inspect.bytes((value as number[]).length);
+      case 'entries':
+        return this.#entries(value as LogEntryView[]);
+      default:
+        return String(value);
+    }
+  }
+
+  #entries(entries: readonly LogEntryView[]): unknown {
+    const { t } = this;
+    if (entries.length === 0) return t.inspect.noEntries;
+    const rows = entries
+      .slice(0, MAX_ENTRIES)
+      .map(
+        ({ index, term, kind, text }) =>
+          html`<div>${t.lastEntry(index, term)} <code>${kind === 'noop' ? 'no-op' : text}</code></div>`,
+      );
+    return html`${rows}${entries.length > MAX_ENTRIES ? t.more(entries.length - MAX_ENTRIES) : nothing}`;
+  }
+
+  #link(frame: Frame, a: number, b: number): TemplateResult {
+    const { t } = this;
+    const words = t.cluster.menu;
+    const oneWay = (from: number, to: number) => {
+      const isCut = frame.cut(from, to);
+      return html`<button type="button" class="small" data-act="oneWay" @click=${() => this.emit('act', { type: isCut ? 'mend' : 'cut', a: from, b: to, oneWay: true })}>
+        ${isCut ? words.reconnectOneWay(from, to) : words.cutOneWay(from, to)}
+      </button>`;
+    };
+    const isCut = frame.cut(a, b) && frame.cut(b, a);
+    return html`
+      <h3>${t.linkTitle(a, b)}</h3>
+      <div class="buttons">
+        ${this.#button({ type: isCut ? 'mend' : 'cut', a, b }, isCut ? words.reconnect : words.cut)} ${oneWay(a, b)} ${oneWay(b, a)}
+        ${this.#whyButton({ kind: 'link', a, b })}
+      </div>
+    `;
+  }
+
+  #name(server: number | null): string {
+    return server === null ? this.t.none : this.t.serverName(server);
+  }
+}
+
+const note = (text: string): TemplateResult => html`<p class="note">${text}</p>`;
+
+function field(name: string, value: unknown): TemplateResult {
+  return html`<div><dt>${name}</dt><dd>${value}</dd></div>`;
+}

@@ -1,0 +1,187 @@
+// The complete store and shell. Every element downloads this module, except a recorded figure.
+
+import '../../i18n/en/index.js';
+import { computed } from '@preact/signals-core';
+import { isSpare } from '../../analysis/index.js';
+import { hasDrawing } from '../../figure/layout/figure-frame.js';
+import { figureLook } from '../../figure/layout/figure-look.js';
+import { lessonLook, lessonSpeed } from '../../figure/layout/lesson-look.js';
+import { styles } from '../../figure/layout/styles.js';
+import lesson from '../../figure/lesson.css?inline';
+import lessonTabs from '../../figure/lesson-tabs.css?inline';
+import untaught from '../../figure/untaught.css?inline';
+import { loadStrings, type Strings } from '../../i18n/index.js';
+import { hasCaptions } from '../../scenario/presentation/caption.js';
+import type { FigureOptions } from '../../scenario/presentation/figure.js';
+import type { Kit, Look, Panels } from '../../shell/look.js';
+import { createPanels, type PanelName, type PanelSet } from '../../shell/registry.js';
+import type { Shell } from '../../shell/shell.js';
+import { playOnSpace } from '../../shell/space-key.js';
+import { Workbench } from '../../store/live/workbench.js';
+import { isInSandbox } from '../../store/queries/sandbox.js';
+import type { Store } from '../../store/store.js';
+import { layoutOf } from '../../store/tabs.js';
+import menu from '../../ui/controls/menu.css?inline';
+import controls from '../../ui/controls.css?inline';
+import switches from '../../ui/switch.css?inline';
+import { collapsible } from '../../views/drawings/collapsible.js';
+import logControls from '../../views/logs/controls.css?inline';
+import * as logs from '../../views/logs/panel.js';
+import gestures from '../../views/ring/input/gestures.css?inline';
+import legend from '../../views/ring/legend.css?inline';
+import * as stage from '../../views/ring/panel.js';
+import * as scenario from '../scenario/panel.js';
+import scenarioCss from '../scenario/scenario.css?inline';
+import * as title from '../scenario/title.js';
+import * as sentence from '../sentence/panel.js';
+import sentenceCss from '../sentence/sentence.css?inline';
+import * as toolbar from '../toolbar/panel.js';
+import sheetsCss from '../toolbar/sheets.css?inline';
+import toolbarCss from '../toolbar/toolbar.css?inline';
+import * as transport from '../transport/panel.js';
+import transportCss from '../transport/transport.css?inline';
+import layout from './application.css?inline';
+import { commandsFor, sandboxCommands } from './application-keys.js';
+import { deferDebuggedCommands } from './defer-commands.js';
+import { FileDrop } from './file-drop.js';
+import { followHeight } from './follow-height.js';
+import { frame } from './frame.js';
+import { PANELS } from './lazy-panels.js';
+import { revealOpenedTabs, revealPanels } from './reveal.js';
+import sandbox from './sandbox.css?inline';
+
+export { createPlayground } from '../../figure/layout/playground.js';
+
+/** The stage in this set has menus and a legend, unlike that of a recorded figure. */
+const ALL_PANELS: PanelSet<Strings> = {
+  ...PANELS,
+  title: title.mount,
+  scenario: scenario.mount,
+  sentence: sentence.mount,
+  toolbar: toolbar.mount,
+  stage: stage.mount,
+  logs: (context) => (context.store.surface.logs === 'post' ? PANELS.logs(context) : logs.mount(context)),
+  drawing: async (context) => (await import('../../views/drawings/panel.js')).mount(context, collapsible(context)),
+  controls: (context) => PANELS.controls(context, () => lessonSpeed(context)),
+  transport: transport.mount,
+};
+
+/** Below this speed, all panels show the same step. Faster, most frames have a new step, and drawing them all would drop frames. */
+const SLOW_MOTION = 0.2;
+
+/** The panels of each layout, besides the open tab. */
+const LAYOUTS = {
+  sandbox: ['title', 'scenario', 'toolbar', 'stage', 'sentence', 'logs', 'transport'],
+  lab: ['title', 'scenario', 'transport'],
+} satisfies Record<string, PanelName[]>;
+
+export async function loadKit(language: string): Promise<Kit> {
+  const strings = await loadStrings(language);
+  return {
+    t: strings,
+    Workbench,
+    look(store, figure) {
+      const t = store.named(strings);
+      if (figure) return fullFigureLook(store, figure, t);
+      return {
+        ...applicationLook(store, t, allPanels(t), () => LAYOUTS[layoutOf(store.state.tab)]),
+        onMount(shell, container) {
+          mountFrame(shell, container);
+          deferDebuggedCommands(store, shell, container);
+          new FileDrop(container, t.dropHere, (files) => void store.workbench.stack.openFile(files));
+          // A job that is running announces its result even while its panel is closed.
+          for (const name of Object.keys(PANELS) as PanelName[]) if (store.panels.hasJob(name)) void shell.mount(name);
+        },
+      };
+    },
+  };
+}
+
+function mountFrame(shell: Shell, container: HTMLElement): void {
+  playOnSpace(container, () => shell.dispatch({ name: 'togglePlay', detail: undefined }));
+  followHeight(container);
+  revealOpenedTabs(container);
+}
+
+/** All panels. A panel in `own` replaces the shared one of the same name, and is assumed to support every run. */
+export const allPanels = <T extends Strings>(t: T, own?: PanelSet<T>): Panels => createPanels(t, ALL_PANELS, own);
+
+export const allStyles = (): CSSStyleSheet =>
+  styles({
+    controls,
+    panels: [
+      gestures,
+      logControls,
+      menu,
+      legend,
+      scenarioCss,
+      transportCss,
+      toolbarCss,
+      sheetsCss,
+      sentenceCss,
+      switches,
+    ],
+    layout: layout + sandbox,
+    lessonLayout: lesson + lessonTabs + untaught,
+  });
+
+/** A figure that can show every view. */
+export function fullFigureLook<T extends Strings>(store: Store, figure: FigureOptions, t: T, own?: PanelSet<T>): Look {
+  const look = figureLook(store, figure, t, allPanels(t, own), allStyles());
+  return figure.hasTabs ? lessonLook(look, store, figure, t) : look;
+}
+
+/** The Sandbox and the Lab. `main` names the panels besides the tabs. */
+export function applicationLook(store: Store, t: Strings, panels: Panels, main: () => PanelName[]): Look {
+  const { state, workbench } = store;
+  /** These are computed signals, so that the frame is not redrawn at every step. */
+  const servers = computed(() => store.run?.frame().servers.filter((server) => !isSpare(server)).length ?? 0);
+  const isCaptioned = computed(() => store.run !== null && hasCaptions(store.summary.scenario));
+  /** The undo stack also knows of the actions before a reload. */
+  const hasActed = computed(() => store.run !== null && !state.undo.isEmpty);
+  /** Under Events, the drawing of the selected server would only take room from the list. */
+  const hasRoomForDrawing = () => state.tab === 'inspect' || (state.tab === 'events' && state.focus?.kind !== 'server');
+  const hasViolations = computed(() => (store.run?.frame().header.violations ?? 0) > 0);
+  const isEmbedded = () => store.surface.hasActionBar && !store.surface.ownsPage && store.cluster !== null;
+  const instant = computed(() => {
+    const header = store.run?.frame().header;
+    const isWatched = isInSandbox(store) && state.speed < SLOW_MOTION && !store.player?.isFastForwarding;
+    return header && isWatched ? `${header.branch} ${header.step}` : undefined;
+  });
+  return {
+    ...panels,
+    styles: allStyles(),
+    kind: 'application',
+    instant: () => instant.value,
+    keys: (press, situation) => (store.surface.ownsPage ? sandboxCommands : commandsFor)(press, situation),
+    onMount: mountFrame,
+    // A new run has its layout only in the next frame.
+    revealTab: (container) => requestAnimationFrame(() => isEmbedded() && revealPanels(container)),
+    frame: (props) =>
+      frame({
+        ...props,
+        t,
+        isBaseline: false,
+        servers: servers.value,
+        isCaptioned: isCaptioned.value,
+        hasCluster: store.cluster !== null,
+        isEmbedded: isEmbedded(),
+        hasActed: hasActed.value,
+        offer: workbench.stack.recent?.offer,
+        warning: workbench.stack.sessions?.warning,
+      }),
+    visible: () => [
+      ...main(),
+      isCaptioned.value && 'sentence',
+      hasViolations.value && 'violations',
+      hasRoomForDrawing() && (state.focus !== null || hasDrawing(state)) && 'drawing',
+      state.tab,
+      state.tab === 'events' && state.asksWhy && 'why',
+      workbench.author.isRecording && state.tab !== 'author' && 'recording',
+      state.sharing && 'share',
+      state.uncopied !== null && 'uncopied',
+      state.help && 'help',
+      state.tour !== null && 'tour',
+    ],
+  };
+}

@@ -1,0 +1,71 @@
+// What `<raft-contrast>` adds to the store and the shell. No page with only Raft runs loads this.
+
+import { computed, signal } from '@preact/signals-core';
+import type { BaselineRun } from '../../engine/baseline-run.js';
+import { Playground, type PlaygroundOptions } from '../../figure/layout/playground.js';
+import { loadStrings, withPanelWords } from '../../i18n/index.js';
+import type { Kit } from '../../shell/look.js';
+import type { PanelName } from '../../shell/registry.js';
+import { Workbench } from '../../store/live/workbench.js';
+import { openBaseline } from '../../store/sources/contrast-source.js';
+import type { Mount } from '../../ui/panel.js';
+import { sheetOf } from '../../ui/sheet.js';
+import * as history from '../../views/history/panel.js';
+import * as stage from '../../views/ring/panel.js';
+import css from '../baseline/baseline.css?inline';
+import { stageLabels } from '../baseline/labels.js';
+import { type BaselineStrings, panelOf } from '../baseline/panel.js';
+import { eventList, inspector, status } from '../baseline/side.js';
+import { toolbar } from '../baseline/toolbar.js';
+import { allPanels, applicationLook, fullFigureLook } from './application.js';
+import { frame } from './frame.js';
+
+const PANELS = {
+  stage: (context) => stage.mount(context, (run) => stageLabels(run as BaselineRun, context.t.baseline)),
+  // Imported directly, because the lazy version would be downloaded only after the run is shown.
+  history: history.mount,
+  toolbar: panelOf(toolbar),
+  status: panelOf(status),
+  inspect: panelOf(inspector),
+  events: panelOf(eventList),
+} satisfies Record<string, Mount<BaselineStrings, BaselineRun>>;
+
+/** The panels besides the tabs. */
+const MAIN: PanelName[] = ['title', 'scenario', 'toolbar', 'stage', 'history', 'transport', 'status'];
+
+export async function loadKit(language: string): Promise<Kit> {
+  const shared = await loadStrings(language);
+  const [words, baseline] = await Promise.all([withPanelWords(shared), shared.contrast()]);
+  const strings: BaselineStrings = { ...words, baseline };
+  return {
+    t: strings,
+    Workbench,
+    look(store, figure, root) {
+      const t = store.named(strings);
+      if (figure) return fullFigureLook(store, figure, t, PANELS);
+      const look = applicationLook(store, t, allPanels(t, PANELS), () => MAIN);
+      // The site stores the user's other runs, so it has to say that it does not store this one.
+      const warns = signal(root.host.hasAttribute('data-site'));
+      const isModified = computed(() => (store.run as BaselineRun | null)?.isModified === true);
+      return {
+        ...look,
+        frame: (props) =>
+          frame({
+            ...props,
+            t,
+            isBaseline: true,
+            warning: {
+              problem: warns.value && isModified.value ? 'otherDesign' : undefined,
+              dismiss: () => (warns.value = false),
+            },
+            servers: props.run?.frame().header.servers ?? 0,
+          }),
+      };
+    },
+  };
+}
+
+export function createPlayground(root: ShadowRoot, kit: Kit, options: PlaygroundOptions): Playground {
+  root.adoptedStyleSheets = [sheetOf(css)];
+  return new Playground(root, kit, { ...options, open: openBaseline });
+}

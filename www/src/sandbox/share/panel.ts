@@ -1,0 +1,140 @@
+import { type Cluster, EXPORT_FORMATS, type ExportFormat } from '../../engine.js';
+import type { ShareCommand } from '../../store/commands/share-command.js';
+import { errorText, loadModule } from '../../store/failure.js';
+import { rulesEverOffOnBranch } from '../../store/queries/modified.js';
+import { addressOf, copy, copyAddress, isThisPage, LONG_LINK, MAX_LINK } from '../../store/sharing/addresses.js';
+import { embeddedLink, embedHtml, postUrl } from '../../store/sharing/embedding.js';
+import type { Mount } from '../../ui/panel.js';
+import { download, dragOut } from '../../util/download.js';
+import { fileName } from '../../util/file-name.js';
+import { ShareView } from './share.js';
+
+const ENDINGS: Record<ExportFormat, string> = {
+  'trace-json': 'trace.json',
+  shiviz: 'shiviz.log',
+  mermaid: 'mmd',
+  // speedscope reads `*.chrome.json` as a DevTools timeline, which is another format.
+  'chrome-trace': 'perfetto.json',
+  tla: 'tla.ndjson',
+  'history-jsonl': 'history.jsonl',
+  edn: 'history.edn',
+};
+
+/** What the dialog offers for a run. Without a home, there is no link and no Embed page. */
+interface Links {
+  link: string | null;
+  builder: string | null;
+  embed: string;
+}
+
+export const mount: Mount = (context) => {
+  const { store, t, invalidate } = context;
+  const view = new ShareView(context);
+  /** The latest links, and the state of the run that they were made for. */
+  let made: { cluster: Cluster; key: string; links: Links | null } | null = null;
+  let isMakingLink = false;
+  let exporting: ExportFormat | null = null;
+
+  const embedOf = async (cluster: Cluster) => embedHtml(await embeddedLink(cluster), 'full', store.state.home);
+  const recording = (cluster: Cluster) => new Blob([cluster.pack()], { type: 'application/json' });
+
+  async function linksOf(cluster: Cluster): Promise<Links> {
+    const { home } = store.state;
+    const [link, builder, embed] = await Promise.all([
+      home && addressOf(cluster, store, home),
+      home && postUrl(cluster, home, store.workbench.stack.recent?.idOf(cluster)),
+      embedOf(cluster),
+    ]);
+    return { link, builder, embed };
+  }
+
+  /** Compression is asynchronous. One link is made at a time, and the next update starts another if the run has moved on. */
+  async function refreshLink(cluster: Cluster): Promise<void> {
+    const { branch, step, headStep, timeMs } = cluster.frame().header;
+    const key = JSON.stringify([
+      branch,
+      step,
+      headStep,
+      timeMs,
+      store.state.selection,
+      store.state.home,
+      store.state.arrival.isStepped,
+      store.workbench.branches.list(cluster),
+    ]);
+    if (isMakingLink || (made?.cluster === cluster && made.key === key)) return;
+    isMakingLink = true;
+    const links = await linksOf(cluster).catch((error: unknown) => {
+      // A run that was replaced meanwhile needs no link.
+      if (cluster === store.cluster) store.say(errorText(error, t), true);
+      return null;
+    });
+    made = { cluster, key, links };
+    isMakingLink = false;
+    invalidate();
+  }
+
+  function save(file: Blob, name: string): string {
+    download(file, name);
+    return t.share.saved(name);
+  }
+
+  async function exportFile(cluster: Cluster, format: ExportFormat): Promise<string> {
+    // Named first, because another run may be shown by the time the file is ready.
+    const name = fileName(cluster.experiment.id, store.summary.rulesOff.length > 0, ENDINGS[format]);
+    exporting = format;
+    invalidate();
+    store.say(t.share.making(format));
+    try {
+      const packed = cluster.pack();
+      const { Workshop } = await loadModule(import('../../workshop.js'));
+      return save(await Workshop.shared().exportFile(packed, format), name);
+    } finally {
+      exporting = null;
+      invalidate();
+    }
+  }
+
+  /** Resolves to a notice, or to an empty text. */
+  async function handle(command: ShareCommand, cluster: Cluster): Promise<string> {
+    switch (command.do) {
+      case 'link':
+        return store.state.home ? copyAddress(addressOf(cluster, store, store.state.home), t, store) : '';
+      case 'embed':
+        await copy(embedOf(cluster), t, store);
+        return t.share.embedCopied;
+      case 'recording':
+        return save(recording(cluster), recordingName(cluster));
+      case 'drag':
+        dragOut(command.data, recording(cluster), recordingName(cluster));
+        return '';
+      case 'export':
+        return exportFile(cluster, command.format);
+    }
+  }
+
+  return {
+    update(cluster) {
+      void refreshLink(cluster);
+      const { link = null, builder = null, embed = null } = (made?.cluster === cluster && made.links) || {};
+      const { rulesOff } = store.summary;
+      view.update({
+        hasLink: store.state.home !== null,
+        link,
+        longLink: LONG_LINK,
+        maxLink: MAX_LINK,
+        embed,
+        builder,
+        isOnSite: link !== null && isThisPage(link),
+        formats: EXPORT_FORMATS,
+        making: exporting,
+        modified: rulesOff.length > 0 ? t.modified(rulesOff.length) : '',
+      });
+    },
+    commands: { share: (command, cluster) => void store.report(handle(command, cluster)) },
+  };
+};
+
+/** A recording includes the steps after the current one, so a rule that is switched off later also marks it. */
+function recordingName(cluster: Cluster): string {
+  return fileName(cluster.experiment.id, rulesEverOffOnBranch(cluster).length > 0, 'recording.json');
+}

@@ -1,0 +1,45 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { OperationView } from '../../analysis/index.js';
+import { INVARIANTS } from '../../engine/catalog/names.js';
+import { Cluster } from '../../engine.js';
+import { violations } from '../../i18n/en/features/violations.js';
+import { anomalyOf } from './anomaly.js';
+
+async function run(name: string, invariant: string) {
+  const scenario = readFileSync(new URL(`../../../../scenarios/${name}.json`, import.meta.url), 'utf8');
+  using lesson = await Cluster.fromScenario(scenario);
+  const run = lesson.runs().find((one) => one.name.endsWith('without-rule'));
+  using cluster = await Cluster.fromScenario(run?.scenario ?? '');
+  cluster.runUntil({ type: 'violation' });
+  cluster.advance(100);
+  const violation = cluster.violations().find((one) => one.invariant === invariant);
+  if (!violation) throw new Error(`${name} does not violate ${invariant}`);
+  return { violation, history: cluster.history() };
+}
+
+test('a stale read names the client and both values, but only if the values prove it', async () => {
+  const { violation, history } = await run('stale-read', 'I29');
+  const anomaly = anomalyOf(violation, () => history);
+  expect(anomaly && violations.anomaly(anomaly)).toBe(
+    'Stale read: client a got "old" after the write of "new" had completed.',
+  );
+
+  const old = history.find(({ kind, value }) => kind === 'put' && value === 'old') as OperationView;
+  const concurrent = { ...old, outcome: null, returnedMs: null };
+  expect(anomalyOf(violation, () => [...history, concurrent])).toEqual({
+    kind: 'staleState',
+    client: 'a',
+    key: 'x',
+    server: 1,
+  });
+});
+
+test('a command that is executed twice names its client', async () => {
+  const { violation, history } = await run('executed-twice', 'I30');
+  expect(anomalyOf(violation, () => history)).toMatchObject({ kind: 'executedTwice', client: history[0]?.client });
+});
+
+test('every invariant has a summary', () => {
+  expect(Object.keys(violations.summaries)).toEqual(INVARIANTS.map(([id]) => id));
+});

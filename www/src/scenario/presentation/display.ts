@@ -1,0 +1,103 @@
+// What an author wants a run to look like. It travels beside the scenario and never changes the run.
+
+import type { Words } from '../../analysis/index.js';
+
+/** A caption at a step of a recording. Unlike a line of a script, it can stand between two steps of the same time. */
+export interface StepCaption {
+  step: number;
+  timeMs: number;
+  text: Words;
+}
+
+/** Plain JSON. */
+export interface Display {
+  /** `names[0]` is the name of server 1. A server without one keeps `S` and its id. */
+  names?: readonly string[];
+  /** Keys that are only labels: a write of the empty value to one of them is shown as the key alone. */
+  labels?: readonly string[];
+  /** `highlights[0]` is what caption 1 points out, such as `S2 #3`. Names are allowed, and `''` is nothing. */
+  highlights?: readonly string[];
+  /** How many lines at the start of the script were invented to reach given logs. */
+  historyLines?: number;
+  /** The ids of the messages that the view `sequence` shows, in place of its own choice. */
+  sequenceMessages?: readonly number[];
+  /** In order. They take the place of the script's captions. */
+  captions?: readonly StepCaption[];
+}
+
+export const MAX_NAME_LENGTH = 24;
+
+/** A name starts with a letter, so that it is not a moment. Single spaces separate its words. */
+export const isServerName = (word: string): boolean =>
+  /^\p{L}[\p{L}\p{M}\p{N}_.-]*(?: [\p{L}\p{M}\p{N}_.-]+)*$/u.test(word) && [...word].length <= MAX_NAME_LENGTH;
+
+const NO_DISPLAY: Display = {};
+const displays = new WeakMap<object, Display>();
+
+export const displayOf = (run: object | null | undefined): Display => (run && displays.get(run)) || NO_DISPLAY;
+
+/** Gives a run its display data, before it is shown. Returns the run. */
+export function withDisplay<R extends object>(run: R, display: Display | undefined): R {
+  if (display) displays.set(run, display);
+  return run;
+}
+
+/** Reads display data from a link, a recording or a session. What is damaged is left out, since the run is whole without it. */
+export function readDisplay(json: unknown): Display {
+  const texts = (key: keyof Display): string[] => {
+    const list: unknown = Object(json)[key];
+    return Array.isArray(list) && list.every((one) => typeof one === 'string') ? list : [];
+  };
+  const names = texts('names');
+  const labels = texts('labels');
+  const highlights = texts('highlights');
+  const { historyLines, sequenceMessages, captions } = Object(json);
+  const given = names.filter(Boolean);
+  const hasNames = given.length > 0 && given.every(isServerName) && new Set(given).size === given.length;
+  return {
+    ...(hasNames && { names }),
+    ...(labels.length > 0 && { labels }),
+    ...(highlights.some(Boolean) && { highlights }),
+    ...(Number.isInteger(historyLines) && historyLines > 0 && { historyLines }),
+    ...(Array.isArray(sequenceMessages) && sequenceMessages.every(Number.isInteger) && { sequenceMessages }),
+    ...(Array.isArray(captions) && captions.length > 0 && captions.every(isCaptionInOrder) && { captions }),
+  };
+}
+
+function isCaptionInOrder(caption: StepCaption | null, at: number, all: readonly StepCaption[]): boolean {
+  const before = all[at - 1] ?? { step: 0, timeMs: 0 };
+  return (
+    typeof caption?.text?.en === 'string' &&
+    typeof (caption.text.zh ?? '') === 'string' &&
+    Number.isInteger(caption.step) &&
+    Number.isFinite(caption.timeMs) &&
+    caption.step >= before.step &&
+    caption.timeMs >= before.timeMs
+  );
+}
+
+/**
+ * A link's hash with the display data after an `&`, where pages that do not know it ignore it. The link is for a run that its user
+ * may change, so it gets no captions at steps.
+ */
+export function withDisplayLink(hash: string, { captions: _, ...display }: Display): string {
+  return withParameter(hash, readDisplay(display));
+}
+
+/** The link of a figure whose recording has these captions. */
+export const withCaptionsLink = (hash: string, captions: readonly StepCaption[]): string =>
+  withParameter(hash, readDisplay({ captions }));
+
+function withParameter(hash: string, display: Display): string {
+  const json = JSON.stringify(display);
+  return json === '{}' ? hash : `${hash}&${new URLSearchParams({ display: json })}`;
+}
+
+/** The display data in a link's hash. */
+export function displayIn(link: string): Display {
+  try {
+    return readDisplay(JSON.parse(new URLSearchParams(link).get('display') ?? '{}'));
+  } catch {
+    return NO_DISPLAY;
+  }
+}

@@ -1,0 +1,25 @@
+// Checks the attributes whose value is one of a few keywords.
+
+import { closestName } from '../../engine/spelling.js';
+import { TABS } from '../../store/tabs.js';
+import { pageError } from '../reasons.js';
+import { KEYWORD_ATTRIBUTES, normalValue } from './attribute-values.js';
+
+export const KEYWORDS: Record<(typeof KEYWORD_ATTRIBUTES)[number], readonly string[]> = {
+  controls: ['none', 'mini', 'full'],
+  layout: ['sandbox', 'lab', 'lesson'],
+  tab: [...TABS.sandbox, ...TABS.lab],
+  theme: ['dark', 'light', 'auto'],
+  loading: ['eager', 'lazy'],
+};
+
+/** Throws for an unknown keyword. An empty value is the default. */
+export function checkKeywords(attribute: (name: string) => string | null | undefined): void {
+  for (const option of KEYWORD_ATTRIBUTES) {
+    const got = normalValue(option, attribute(option) ?? null);
+    const known = KEYWORDS[option];
+    if (!got || known.includes(got)) continue;
+    const suggestion = closestName(got, known);
+    throw pageError('noSuchKeyword', { option, got, known: known.join(', '), suggestion }, { option, suggestion });
+  }
+}

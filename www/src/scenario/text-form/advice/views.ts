@@ -1,0 +1,45 @@
+// The notes that a figure's views cannot draw, and what they cannot hide.
+
+import { type ViewName, viewsIn } from '../../presentation/figure.js';
+import { type HideWord, hiddenOf, hideWordsIn } from '../../presentation/hide.js';
+import { optionLines } from '../parser/option-lines.js';
+import type { Statement } from '../script.js';
+
+/** `show` and `hide` are the figure's, from its attributes or its text. Without `show`, the views are unknown. */
+export function ignoredByViews(
+  text: string,
+  statements: readonly Statement[],
+  names: readonly string[],
+  { show, hide }: Record<string, string | undefined>,
+): string[] {
+  if (show === undefined) return [];
+  const views = viewsIn(show);
+  const drawsNotes = views.includes('rows') || views.includes('ring');
+  const note = statements.find((one) => one.type === 'highlight' && one.note);
+  const warnings =
+    note && !drawsNotes ? [`line ${note.line}: only the views "rows" and "ring" draw notes; add one to "show"`] : [];
+  for (const view of views) {
+    const kept = hideWordsIn(hide).filter((word) => {
+      const what = hiddenOf(word, names);
+      return what !== undefined && keeps(view, what, drawsNotes);
+    });
+    if (kept[0])
+      warnings.push(
+        atHideLine(text, kept[0], `the view "${view}" cannot hide ${kept.join(', ')}; only "rows" can hide everything`),
+      );
+  }
+  return warnings;
+}
+
+/** A warning about one word of `hide`. It begins with the word's line, unless the word is in an attribute. */
+export function atHideLine(text: string, word: string, warning: string): string {
+  const found = optionLines(text, 'hide').find(({ value }) => hideWordsIn(value).includes(word));
+  return found ? `line ${found.line}: ${warning}` : warning;
+}
+
+/** Only the rows and the ring have timers, so no view beside them keeps any. */
+function keeps(view: ViewName, what: HideWord | number, hasRowsOrRing: boolean): boolean {
+  if (view === 'rows' || view === 'caption') return false;
+  if (view === 'ring') return what === 'voters' || typeof what === 'number';
+  return what !== 'timers' || !hasRowsOrRing;
+}

@@ -1,0 +1,178 @@
+// Reads the text form (docs/reference/text-form.md) into settings and statements.
+
+import { failureOf, RaftError } from '../../../engine/error.js';
+import { nearestName } from '../../../engine/spelling.js';
+import { allowWordsIn, checkAllow } from '../../presentation/allow.js';
+import { HIDE_WORDS, hiddenOf, hideWordsIn } from '../../presentation/hide.js';
+import { refuseAmbiguousOptions, refuseJoinedTerms, refuseWrappedCaptions } from '../advice/ambiguous-lines.js';
+import { refuseKeywordsAsNames, refuseWrappedButtons, withSeparatorAdvice } from '../advice/joined-commands.js';
+import { refuseJoinedLines, withLineEndAdvice } from '../advice/line-ends.js';
+import { withNameAdvice } from '../advice/name-advice.js';
+import { refuseSecondTarget } from '../advice/note-advice.js';
+import { shortWaits } from '../advice/short-waits.js';
+import { ignoredByViews } from '../advice/views.js';
+import { optionsIn } from '../options.js';
+import { textError } from '../reasons.js';
+import type { Button, Command, Script, Settings } from '../script.js';
+import { isButtonLine } from './button-line.js';
+import { readButtons, refuseButtons } from './buttons.js';
+import { readCommand } from './commands.js';
+import { CAPTION, inLine, Line, TITLE } from './line.js';
+import { optionLines } from './option-lines.js';
+
+export const MAX_CHARACTERS = 20_000;
+export const MAX_LINES = 200;
+/** At up to three bytes each, this is within the engine's limit for a text. */
+const MAX_LINE_LENGTH = 2_000;
+const SERVERS_LINE = /^servers\b/i;
+/** What a Markdown processor makes of blank lines, indentation, captions, comments, arrows and quotes. */
+const MARKUP =
+  /<\/?(?:p|blockquote|pre|code|br|hr|em|strong|h[1-6]|[uo]l|li|a|span|div|table)(?:\s[^<>]*)?\/?>|&(?:[gl]t|amp|quot|[lr][sd]quo|nbsp|#x?[\da-f]+);/i;
+
+export function checkLength(text: string): void {
+  if (text.length > MAX_CHARACTERS) throw textError('textFormTooLong', { max: MAX_CHARACTERS, got: text.length });
+}
+
+export function parse(text: string): Script {
+  checkLength(text);
+  try {
+    return readScript(text);
+  } catch (error) {
+    throw withLineEndAdvice(error, text);
+  }
+}
+
+function readScript(text: string): Script {
+  const all = linesOf(text);
+  const lines = all.filter(([, written]) => !isButtonLine(written));
+  const buttons = all.filter(([, written]) => isButtonLine(written));
+  const { names = [] } = declaredIn(text);
+  const script: Script = { settings: {}, statements: [] };
+  for (const [line, written] of lines) {
+    const read = readLine(line, written, SERVERS_LINE.test(written.normalize('NFKC')) ? [] : names);
+    if ('type' in read) script.statements.push({ ...read, line });
+    else {
+      const repeated = Object.keys(read).find((name) => name in script.settings);
+      if (repeated) throw inLine(line, textError('setTwice', { word: repeated }), repeated);
+      Object.assign(script.settings, read);
+    }
+  }
+  // They are read last, so that the servers that the script adds keep their ids.
+  if (buttons.length > 0)
+    script.buttons = readButtons(buttons, (line, written) => readLine(line, written, names, true));
+  checkAllowLines(text, script.buttons?.[0]?.line);
+  checkHideLines(text, names);
+  refuseJoinedLines(text);
+  refuseAmbiguousOptions(new Map(lines));
+  refuseJoinedTerms(script.statements, new Map(lines));
+  refuseWrappedCaptions(script.statements);
+  refuseWrappedButtons(text, script);
+  const warnings = [...ignoredByViews(text, script.statements, names, optionsIn(text)), ...shortWaits(script)];
+  // A link also starts with `#`.
+  if (all.length === 0 && /[^\s\u200b]/.test(text) && !/^\s*#v\d+:/.test(text))
+    warnings.push('line 1: every line is a comment; remove the # or // before a line that should run');
+  if (names.length > 0) script.settings.names = names;
+  if (warnings.length > 0) script.warnings = warnings;
+  const [first] = script.statements;
+  if (first && script.settings.scenario !== undefined) throw inLine(first.line, textError('builtInExtended', {}));
+  if (script.settings.scenario !== undefined) refuseAdditions(script);
+  return script;
+}
+
+/**
+ * One button of a text, counted from 0, for a run whose servers have these names. It reads no other line, because the text of a
+ * published figure may no longer compile to the run that the figure has recorded.
+ */
+export function parseButton(text: string, index: number, names: readonly string[]): Button | undefined {
+  const lines = linesOf(text).filter(([, written]) => isButtonLine(written));
+  return readButtons(lines.slice(index, index + 1), (line, written) => readLine(line, written, [...names], true))[0];
+}
+
+/** Throws if a text whose run comes from elsewhere has buttons or spares. */
+export function refuseAdditions(script: Script): void {
+  refuseButtons(script);
+  const { spares } = script.settings;
+  if (spares) throw inLine(spares.line, textError('sparesWithScenario', {}), 'spares');
+}
+
+/** Without an `allow` line, a mistake is reported at the first button, which implies one. */
+function checkAllowLines(text: string, button?: number): void {
+  const lines = optionLines(text, 'allow');
+  const first = lines[0]?.line ?? button;
+  if (first === undefined) return;
+  const options = optionsIn(text);
+  try {
+    checkAllow((name) => options[name]);
+  } catch (error) {
+    const failure = failureOf(error);
+    const culprit = lines.find(({ value }) => allowWordsIn(value).includes(Object(failure.details).word));
+    throw inLine(culprit?.line ?? first, failure, failure.args?.word ?? (lines.length > 0 ? 'allow' : 'button'));
+  }
+}
+
+function checkHideLines(text: string, names: readonly string[]): void {
+  for (const { line, value } of optionLines(text, 'hide')) {
+    const word = hideWordsIn(value).find((one) => !hiddenOf(one, names));
+    if (word === undefined) continue;
+    const suggestion = nearestName(word, [...HIDE_WORDS, ...names.map((name) => name.replaceAll(' ', '_'))]);
+    throw inLine(line, textError('cannotHide', { word, known: HIDE_WORDS.join(', '), suggestion }), word);
+  }
+}
+
+/** What the `servers` line sets. Like any setting, it may stand below the first use of its names. */
+export function declaredIn(text: string): Settings {
+  const declaration = linesOf(text).find(([, written]) => SERVERS_LINE.test(written.normalize('NFKC')));
+  return declaration ? (readLine(...declaration, []) as Settings) : {};
+}
+
+/** The lines that are not blank or comments, with their numbers. */
+function linesOf(text: string): [number, string][] {
+  const lines: [number, string][] = [];
+  for (const [index, raw] of text.split(/\r\n?|\n/).entries()) {
+    const line = index + 1;
+    // A lone surrogate is not valid in the engine's JSON.
+    const written = raw
+      .replace(/^[\s\u200b]+/, '')
+      .trimEnd()
+      .replace(/\p{Surrogate}/gu, '\ufffd');
+    if (/^([#＃]|\/\/|$)/.test(written)) continue;
+    if (lines.length === MAX_LINES) throw inLine(line, textError('tooManyTextLines', { max: MAX_LINES }));
+    if (written.length > MAX_LINE_LENGTH) throw inLine(line, textError('textLineTooLong', { max: MAX_LINE_LENGTH }));
+    lines.push([line, written]);
+  }
+  return lines;
+}
+
+function readLine(number: number, written: string, names: string[], isInButton = false): Command | Settings {
+  const [, caption] = CAPTION.exec(written) ?? [];
+  if (caption !== undefined) return caption ? { type: 'caption', text: caption } : {};
+  const [, title] = TITLE.exec(written) ?? [];
+  if (title) return { title };
+  const line = new Line(number, written.replaceAll('\u200b', ''), names);
+  if (/^(```|~~~)/.test(written)) throw line.error('fenceInSource', {}, written.slice(0, 3));
+  if (!line.next) throw line.error('notCommandOrCaption', { word: written });
+  const known = names.length;
+  try {
+    const read = readCommand(line);
+    if ('note' in read) refuseSecondTarget(line);
+    refuseKeywordsAsNames(names.slice(known), line);
+    return read;
+  } catch (error) {
+    if (!(error instanceof RaftError)) throw error;
+    const [word] = MARKUP.exec(written) ?? [];
+    if (word) throw line.error('markdownInSource', { word });
+    throw (
+      withSeparatorAdvice(error, line, names.slice(0, known), isInButton) ??
+      withInvisibleCharacter(withNameAdvice(error, line), line)
+    );
+  }
+}
+
+/** The word at fault may look right, as with a soft hyphen or a terminal's colour code. */
+function withInvisibleCharacter(error: RaftError, line: Line): RaftError {
+  const word: string = Object(error.details).word ?? '';
+  const code = /(?!\s)[\p{Cc}\p{Cf}]/u.exec(word)?.[0].codePointAt(0);
+  if (code === undefined) return error;
+  const character = `U+${code.toString(16).toUpperCase().padStart(4, '0')}`;
+  return line.error('invisibleCharacter', { character }, word);
+}

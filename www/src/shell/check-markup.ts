@@ -1,0 +1,14 @@
+import { figureOf } from '../element/attributes.js';
+import { checkKeywords } from '../scenario/presentation/keywords.js';
+import { pageError } from '../scenario/reasons.js';
+import type { Source } from '../store/sources/source.js';
+
+/** The fields of a source that name a run. */
+const ORIGINS = 'text script file src scenario recorded challenge servers spares seed preset'.split(' ');
+
+/** Throws if an attribute has an unknown keyword, or if a figure with `show` has nothing to show, as when its child script was stripped. */
+export function checkMarkup(element: Element, source: Source): void {
+  checkKeywords((name) => element.getAttribute(name));
+  const namesRun = Object.entries(source).some(([field, value]) => ORIGINS.includes(field) && value !== undefined);
+  if (!namesRun && element.hasAttribute('show') && figureOf(element)) throw pageError('namesNoRun', {});
+}

@@ -1,0 +1,116 @@
+import type { TermStart } from '../../analysis/events/terms.js';
+import type { MembershipGoal } from '../../analysis/membership-request.js';
+import { foldMoves } from '../../analysis/move-notes.js';
+import { can, type Run } from '../../engine/run.js';
+import type { Cluster } from '../../engine.js';
+import { type Strings, withAllWords } from '../../i18n/index.js';
+import { AuthorState } from '../author-state.js';
+import { Breakpoints } from '../breakpoints.js';
+import { COMMANDS } from '../commands/handlers.js';
+import { withoutIgnoredCandidates } from '../queries/ignored-candidates.js';
+import { memberTermStarts } from '../queries/member-terms.js';
+import { QuorumFinder } from '../queries/quorum-finder.js';
+import { BranchBook } from '../runs/branches.js';
+import type { Loading } from '../runs/loading.js';
+import { type Loader, RunStack } from '../runs/run-stack.js';
+import { openSource } from '../sources/source.js';
+import type { Store } from '../store.js';
+import { goalInProgress } from './membership-requests.js';
+import { Operator } from './operator.js';
+import { onBranch } from './stored-goals.js';
+
+/**
+ * The parts of the store that need the engine. The application passes this class to its store, and a recorded figure
+ * downloads it when it switches to the engine.
+ */
+export class Workbench {
+  readonly branches = new BranchBook();
+  readonly breakpoints = new Breakpoints();
+  readonly author = new AuthorState();
+  readonly stack: RunStack;
+  readonly commands = COMMANDS;
+  readonly openSource = openSource;
+  readonly foldMoves = foldMoves;
+  readonly withoutIgnoredCandidates = withoutIgnoredCandidates;
+  readonly onBranch = onBranch;
+  readonly #store: Store;
+  #operator: Operator | null = null;
+  #isOperatorHeld = false;
+  #isOperating = false;
+  #stopFollowingActions: (() => void) | undefined;
+
+  constructor(store: Store, loading: Loading, loader: Loader) {
+    this.#store = store;
+    this.stack = new RunStack(store, loading, loader);
+  }
+
+  /** Called just before the store shows this run. */
+  onRunOpened(run: Run): void {
+    this.breakpoints.onRunOpened(run);
+    this.stack.recent?.onRunOpened(run);
+    this.#operator = can(run, 'cluster') ? new Operator() : null;
+    this.#stopFollowingActions?.();
+    this.#stopFollowingActions = can(run, 'cluster') ? this.#followActions(run) : undefined;
+  }
+
+  /** Puts the actions that a script makes directly on the undo stack. Those of the operator are not the user's. */
+  #followActions(cluster: Cluster): () => void {
+    return cluster.onAction((_, { branch, forked }) => {
+      if (this.#isOperating || this.#store.run !== cluster) return;
+      this.#store.state.undo.add({ branch, step: cluster.frame().header.step - 1, opensBranch: forked });
+    });
+  }
+
+  /** The membership change in progress at the moment that is shown. */
+  get goal(): MembershipGoal | null {
+    const { cluster, surface, state } = this.#store;
+    return cluster && surface.continuesMembership ? goalInProgress(cluster, state.goals) : null;
+  }
+
+  /** Makes the requests that the user has asked to be made while the run plays. */
+  operate(): void {
+    const store = this.#store;
+    const operator = this.#operator;
+    const { cluster } = store;
+    if (!cluster || !operator || this.#isOperatorHeld) return;
+    this.#isOperating = true;
+    store.attempt(() => operator.act(cluster, store.state.traffic, this.goal));
+    this.#isOperating = false;
+  }
+
+  /**
+   * Makes a request that is due, or else executes the next step. It never does both, so that the user sees each. Returns
+   * whether the same run is shown at a later step.
+   */
+  stepOrOperate(): boolean {
+    const { run, player } = this.#store;
+    const from = run?.frame().header.step;
+    const hasMoved = () => this.#store.run === run && run?.frame().header.step !== from;
+    this.operate();
+    if (hasMoved()) return true;
+    this.#isOperatorHeld = true;
+    try {
+      player?.step();
+    } finally {
+      this.#isOperatorHeld = false;
+    }
+    return hasMoved();
+  }
+
+  /** Where the bands of terms begin in the application. Elsewhere it is `undefined`, and a band is the highest term of any server. */
+  termStarts(): readonly TermStart[] | undefined {
+    const store = this.#store;
+    const { cluster } = store;
+    const applies = cluster && store.surface.hasActionBar;
+    return applies ? memberTermStarts(cluster, store.summary.markers) : undefined;
+  }
+
+  newQuorumFinder(): QuorumFinder {
+    return new QuorumFinder();
+  }
+
+  /** Like `Store.say`, but first loads the full set of strings, which a recorded figure does not have yet. */
+  say(pick: (t: Strings) => string, problem = false): void {
+    withAllWords(this.#store.t, (t) => this.#store.say(pick(t), problem));
+  }
+}

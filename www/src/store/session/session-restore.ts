@@ -1,0 +1,151 @@
+import * as is from '../../engine/arguments.js';
+import { can } from '../../engine/run.js';
+import { condition } from '../../engine/shapes.js';
+import { Cluster } from '../../engine.js';
+import { readDisplay, withDisplay } from '../../scenario/presentation/display.js';
+import type { Mark } from '../author-marks.js';
+import type { AuthorNotes, AuthorState } from '../author-state.js';
+import { MAX_BREAKPOINTS } from '../breakpoints.js';
+import { isLoadFailure } from '../failure.js';
+import type { StoredGoal } from '../live/stored-goals.js';
+import { Arrival } from '../runs/arrival.js';
+import type { BranchNotes } from '../runs/branches.js';
+import { UndoStack } from '../runs/undo-stack.js';
+import { findLesson, openSource, type Source } from '../sources/source.js';
+import type { Store } from '../store.js';
+import { findTab } from '../tabs.js';
+import type { StackedRun } from '../ui-state.js';
+import { type Session, type StoredRun, unplayable } from './session.js';
+import { amount, count, objectWith, orNull, scenario, selection, validOr, words } from './stored-shapes.js';
+import { goal, restoreUndo } from './stored-undo.js';
+
+/** The maximum number of branches in a run. */
+const MAX_BRANCHES = 1_000;
+const MAX_MARKS = 10_000;
+const MAX_STORED_GOALS = 10_000;
+
+const longText = is.longText(is.MAX_JSON);
+const source = objectWith<Source>({ text: longText, src: longText, breaks: longText }, []);
+const branchNotes = objectWith<BranchNotes>(
+  {
+    names: is.list(objectWith({ 0: count, 1: is.text }), MAX_BRANCHES),
+    deletions: is.list(is.list(count, MAX_BRANCHES), MAX_BRANCHES),
+    hidden: is.list(count, MAX_BRANCHES),
+    originals: is.list(objectWith({ 0: count, 1: count }), MAX_BRANCHES),
+  },
+  ['names', 'deletions'],
+);
+const mark = objectWith<Mark>(
+  { branch: count, step: count, timeMs: amount, caption: words, expect: condition, expectOff: condition },
+  ['branch', 'step', 'timeMs'],
+);
+const marks = is.list(mark, MAX_MARKS);
+const author = objectWith<AuthorNotes>({ draft: orNull(scenario), text: orNull(longText), isRecording: is.boolean });
+const goals = is.list(objectWith<StoredGoal>({ branch: count, step: count, goal }), MAX_STORED_GOALS);
+const event = orNull(objectWith<readonly [branch: number, event: number]>({ 0: count, 1: count }));
+const reason = is.oneOf('found', 'file', 'preview', 'anew', 'other');
+
+/** The runs of a stored session, opened. */
+interface Restored {
+  shown: StackedRun;
+  stack: StackedRun[];
+  /** The current run was too long to be stored, and starts over. */
+  isRestarted: boolean;
+  /** Restores the rest of the session. If another run is shown by now (`isShown` is false), the user's newer work stays. */
+  apply(isShown: boolean): void;
+}
+
+/** Opens the runs of a session, leaving out any that is damaged. Throws if a download fails that they need. */
+export async function restore({ runs, ...session }: Session, store: Store): Promise<Restored | null> {
+  const stack: StackedRun[] = [];
+  let isRestarted = false;
+  for (const run of runs) {
+    const opened = await openStoredRun(run, store);
+    if (!opened && import.meta.hot) unplayable.push({ ...run, leftFor: run.leftFor ?? 'anew' });
+    if (!opened) continue;
+    stack.push(opened);
+    isRestarted = run.recording === null && can(opened.run, 'cluster');
+  }
+  const shown = stack.pop();
+  if (!shown) return null;
+  const apply = (isShown: boolean) => {
+    store.panels.fill(session.panels ?? {}, shown.run);
+    if (isShown) {
+      store.set({ speed: session.speed > 0 ? session.speed : store.state.speed, quorums: session.quorums === true });
+      // Sessions of older versions may name `why`, a tab for explanations that is now part of Events.
+      store.showTab(findTab(session.panel) ?? (session.panel === 'why' ? 'events' : 'inspect'));
+      store.workbench.breakpoints.onRunOpened(shown.run);
+    }
+    if (isShown || isEmpty(store.workbench.author)) restoreWork(session, store, isShown && !isRestarted);
+  };
+  return { shown, stack, isRestarted, apply };
+}
+
+function isEmpty({ draft, text, isRecording }: AuthorState): boolean {
+  return draft === null && text === null && !isRecording;
+}
+
+/** Restores a draft that was stored with another run, unless the user has begun a new one. */
+export function restoreDraft(notes: AuthorNotes, state: AuthorState): void {
+  const { draft, text } = validOr(author, notes, state.notes());
+  if (isEmpty(state)) state.replaceDraft(draft, text);
+}
+
+/** Makes a stored draft the current one, unless it is damaged. The Author tab's Undo returns to the one that it replaces. */
+export function replaceDraft(json: string, state: AuthorState): void {
+  const parsed: is.Check<AuthorNotes> = (_, path) => author({ ...JSON.parse(json), isRecording: false }, path);
+  const { draft, text } = validOr(parsed, json, state.notes());
+  if (text !== state.text || JSON.stringify(draft) !== JSON.stringify(state.draft)) state.replaceDraft(draft, text);
+}
+
+/** Restores the author's draft and the breakpoints. Hit counts hold only for the run in which they were counted. */
+function restoreWork(session: Omit<Session, 'runs'>, store: Store, withHits: boolean): void {
+  const { draft, text, isRecording } = validOr(author, session.author, store.workbench.author.notes());
+  Object.assign(store.workbench.author, { draft, text, isRecording });
+  for (const breakpoint of validOr(
+    is.list(objectWith<StoredBreakpoint>({}), MAX_BREAKPOINTS),
+    session.breakpoints,
+    [],
+  )) {
+    try {
+      const id = store.workbench.breakpoints.add(breakpoint.when, withHits ? validOr(count, breakpoint.hits, 0) : 0);
+      store.workbench.breakpoints.enable(id, breakpoint.enabled === true);
+    } catch {
+      // A damaged breakpoint is left out.
+    }
+  }
+}
+
+type StoredBreakpoint = Session['breakpoints'][number];
+
+/** Opens a stored run in the state in which it was left. Returns `null` if it is damaged. */
+export async function openStoredRun(kept: StoredRun, store: Store): Promise<StackedRun | null> {
+  try {
+    const from = source(kept.source, 'source');
+    const loaded =
+      kept.recording === null ? null : withDisplay(await Cluster.load(kept.recording), readDisplay(kept.display));
+    if (loaded) await findLesson(loaded).catch(() => {});
+    const run = loaded ?? (await openSource(from));
+    const { servers } = run.frame().header;
+    const selected = orNull(selection(servers));
+    store.workbench.branches.recall(run, validOr(branchNotes, kept.notes, { names: [], deletions: [] }));
+    store.workbench.author.setMarks(run, validOr(marks, kept.marks, []));
+    store.workbench.stack.recent?.recall(run, kept.recent);
+    const view = {
+      focus: null,
+      picked: null,
+      selection: validOr(selected, kept.selection, null),
+      explained: validOr(event, kept.explained, null),
+      subject: validOr(selected, kept.subject, null),
+      undo: loaded ? restoreUndo(kept, loaded, store.workbench.branches) : new UndoStack(),
+      arrival: new Arrival({ isStepped: kept.isStepped === true }),
+      goals: validOr(goals, kept.goals, []),
+    };
+    const leftFor = validOr(reason, kept.leftFor, 'file');
+    return { run, source: from, view, replacedBy: leftFor === 'anew' ? 'restart' : leftFor };
+  } catch (error) {
+    // A failed download does not mean that the run is damaged, so let the caller retry.
+    if (isLoadFailure(error)) throw error;
+    return null;
+  }
+}

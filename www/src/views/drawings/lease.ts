@@ -1,0 +1,118 @@
+import { html } from 'lit';
+import { appearance, type FrameServer, leaderOf } from '../../analysis/index.js';
+import { ROLE, STATUS } from '../../engine/frame.js';
+import { can, type Run } from '../../engine/run.js';
+import type { Pointer } from '../../scenario/presentation/highlight.js';
+import type { Drawing } from './drawing.js';
+import styles from './lease.css?inline';
+import { verdict } from './parts.js';
+
+export interface LeaseFacts {
+  server: number;
+  /** Whether leases are on. If not, all durations are 0. */
+  isOn: boolean;
+  /** What is left of the lease, on the leader's own clock. */
+  leftMs: number;
+  /** The shortest election timeout, which is the full length of each bar. */
+  promiseMs: number;
+  /** For each other running voter, how much longer it refuses to vote because it has heard from this leader. */
+  promises: number[];
+  driftPermille: number;
+  clockRatePermille: number;
+  /** A leader of a later term. */
+  successor: { id: number; term: number } | null;
+}
+
+const NO_LEASE = { endsMs: null, pausedMs: 0, promiseMs: 0, driftPermille: 0 };
+
+/** A leader's lease against its followers' promises. Without a server, it is the oldest leader, whose lease is at risk. */
+export function leaseFacts(run: Run, at: Partial<Pointer>): LeaseFacts | null {
+  if (!can(run, 'raft')) return null;
+  const frame = run.frame();
+  const oldest = frame.servers.filter(({ id }) => !at.server && run.details(id).lease).sort((a, b) => a.term - b.term);
+  const server = at.server ? frame.servers[at.server - 1] : oldest[0];
+  if (!server || server.role !== ROLE.leader) return null;
+  const { lease } = run.details(server.id);
+  const { id, term, clockRatePermille } = server;
+  const { endsMs, pausedMs, promiseMs, driftPermille } = lease ?? NO_LEASE;
+  const onClockOf = (owner: FrameServer, ms: number) => (ms * owner.clockRatePermille) / 1_000;
+  const clamped = (ms: number) => Math.ceil(Math.min(promiseMs, Math.max(0, ms)));
+  const isSticky = !run.rules().some(({ name, on }) => name === 'voteStickiness' && !on);
+  // A follower restarts its election timer with every message from its leader.
+  const promiseOf = (other: FrameServer) =>
+    isSticky && other.leader === id && appearance(other) === 'follower'
+      ? clamped(promiseMs - onClockOf(other, other.timerTotalMs - other.timerRemainingMs))
+      : 0;
+  const isVoter = (other: FrameServer) => Math.floor(server.voters / 2 ** (other.id - 1)) % 2 === 1;
+  const latest = leaderOf(frame);
+  return {
+    server: id,
+    isOn: lease !== null,
+    leftMs: clamped(endsMs === null ? pausedMs : onClockOf(server, endsMs - frame.header.timeMs)),
+    promiseMs,
+    promises: frame.servers
+      .filter((other) => other.id !== id && other.status === STATUS.up && isVoter(other))
+      .map(promiseOf),
+    driftPermille,
+    clockRatePermille,
+    successor: latest && latest.term > term ? { id: latest.id, term: latest.term } : null,
+  };
+}
+
+const en = {
+  title: 'The lease runs down',
+  lease: (server: string) => `lease of ${server}`,
+  promise: 'votes refused',
+  scale: (ms: number) => `of ${ms} ms`,
+  clock: (server: string, rate: number) => `${server}'s clock runs at ${rate}%`,
+  margin: (drift: number) => `drift margin ${drift}%`,
+  off: 'Leases are off',
+  valid: 'valid: reads need no messages',
+  expired: 'no valid lease: a read needs a majority',
+  overlap: (server: string, term: number) => `still valid, but ${server} leads term ${term}`,
+};
+
+const zh: typeof en = {
+  title: '租约倒计时',
+  lease: (server) => `${server} 的租约`,
+  promise: 'Follower 拒绝投票',
+  scale: (ms) => `满格 ${ms} ms`,
+  clock: (server, rate) => `${server} 的时钟速率 ${rate}%`,
+  margin: (drift) => `漂移余量 ${drift}%`,
+  off: '未启用租约',
+  valid: '租约有效：读请求无需通信',
+  expired: '没有有效租约：读请求需要多数派确认',
+  overlap: (server, term) => `租约仍有效，但 ${server} 已是任期 ${term} 的 Leader`,
+};
+
+export const drawing: Drawing<LeaseFacts> = {
+  facts: leaseFacts,
+  styles,
+  pointer: (run, focus) =>
+    focus.kind === 'server' && leaseFacts(run, { server: focus.id })?.isOn ? { server: focus.id } : null,
+
+  view({ server, isOn, leftMs, promiseMs, promises, driftPermille, clockRatePermille, successor }, { t, language }) {
+    const w = { en, zh }[language];
+    const name = t.serverName(server);
+    const clock = w.clock(name, clockRatePermille / 10);
+    if (!isOn) {
+      const body = html`<span class="note">${clock}</span>${verdict(w.expired, 'warn')}`;
+      return { title: w.off, text: `${clock}; ${w.expired}`, body };
+    }
+    const bar = (kind: string, label: string, lengths: readonly number[]) => html`<span>${label}</span>
+      <span class="track ${kind}">${lengths.map((ms) => html`<i .style=${`width: ${(100 * ms) / promiseMs}%`}></i>`)}</span>
+      <b>${Math.max(0, ...lengths)} ms</b>`;
+    const overlap = successor && w.overlap(t.serverName(successor.id), successor.term);
+    const outcome = leftMs === 0 ? w.expired : (overlap ?? w.valid);
+    return {
+      title: w.title,
+      text: `${w.lease(name)}: ${leftMs} ms; ${outcome}`,
+      body: html`<div class="bars">
+          ${bar('own', w.lease(name), [leftMs])} ${bar('promised', w.promise, promises)}
+          <span class="note scale ornament">${w.scale(promiseMs)}</span>
+        </div>
+        <span class="note">${clock} · ${w.margin(driftPermille / 10)}</span>
+        ${verdict(outcome, leftMs === 0 ? 'warn' : overlap ? 'bad' : 'ok')}`,
+    };
+  },
+};

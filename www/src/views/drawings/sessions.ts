@@ -1,0 +1,143 @@
+import { html, nothing } from 'lit';
+import { type Appearance, appearance, leaderOf, type ServerDetails } from '../../analysis/index.js';
+import { can, type Run } from '../../engine/run.js';
+import type { Pointer } from '../../scenario/presentation/highlight.js';
+import type { Drawing } from './drawing.js';
+import { entryBox, serverDot, verdict } from './parts.js';
+import styles from './sessions.css?inline';
+
+/** What the state machine did with an entry. `repeated`: it executed a duplicate. */
+type Fate = 'waiting' | 'executed' | 'skipped' | 'repeated';
+type Serial = ServerDetails['serials'][number];
+type Entry = Serial & { term: number; fate: Fate };
+
+export interface SessionFacts {
+  server: number;
+  look: Appearance;
+  /** The entry in question stands last, after an earlier copy of its command or the command before it. */
+  entries: Entry[];
+  /** Rows of the session table, that entry's client first; `null` if sessions are off. */
+  table: ServerDetails['sessions'] | null;
+  hiddenRows: number;
+}
+
+const MAX_ROWS = 2;
+/** The engine remembers this many skipped entries, so the fate of entries before them is unknown. */
+const MAX_SKIPPED = 16;
+
+const isSameCommand = (a: Serial, b: Serial): boolean => a.client === b.client && a.serial === b.serial;
+
+/** A server's session table, and what it did with the entry pointed at, a client's latest command, or the latest of all. */
+export function sessionFacts(run: Run, at: Partial<Pointer>): SessionFacts | null {
+  if (!can(run, 'raft')) return null;
+  const frame = run.frame();
+  const server = at.server ? frame.servers[at.server - 1] : (leaderOf(frame) ?? frame.servers[0]);
+  if (!server) return null;
+  const { id, lastApplied } = server;
+  const { serials, sessions, skipped } = run.details(id);
+  const known = serials.filter(({ index }) => skipped.length < MAX_SKIPPED || index >= Math.min(...skipped));
+  const last = known.findLast(({ index, client }) => index === (at.index ?? index) && client === (at.word ?? client));
+  if (!last && (at.index || sessions.length === 0)) return null;
+
+  const before = known.filter(({ index }) => last && index < last.index);
+  const previous = before.find((other) => last && isSameCommand(other, last)) ?? before.at(-1);
+  const fateOf = (entry: Serial): Fate => {
+    if (entry.index > lastApplied) return 'waiting';
+    if (skipped.includes(entry.index)) return 'skipped';
+    // After compaction, only the checker knows of the first copy.
+    const isRepeated =
+      serials.some((other) => other.index < entry.index && isSameCommand(other, entry)) ||
+      run.violations().some(({ invariant, index }) => invariant === 'I30' && index === entry.index);
+    return isRepeated ? 'repeated' : 'executed';
+  };
+  const entries = [previous, last].flatMap((entry) =>
+    entry ? [{ ...entry, term: run.log(id, entry.index, 1).entries[0]?.term ?? 0, fate: fateOf(entry) }] : [],
+  );
+
+  const isOff = run.rules().some(({ name, on }) => name === 'clientSessions' && !on);
+  const first = last?.client ?? at.word;
+  const rows = isOff ? [] : sessions.toSorted((a, b) => Number(b.client === first) - Number(a.client === first));
+  const table = isOff ? null : rows.slice(0, MAX_ROWS);
+  return { server: id, look: appearance(server), entries, table, hiddenRows: Math.max(0, rows.length - MAX_ROWS) };
+}
+
+const en = {
+  title: 'Serial numbers and the session table',
+  columns: ['client', 'last serial', 'reply'],
+  reply: (ok: boolean): string => (ok ? 'OK' : 'failed'),
+  more: (count: number) => `and ${count} more`,
+  empty: 'The session table is empty.',
+  off: 'No session table: sessions are off.',
+  compacted: 'no command in the log',
+  entry: (index: number) => `entry ${index}`,
+  fate: { waiting: 'not applied', executed: 'executed', skipped: 'skipped', repeated: 'executed again' },
+  skipped: (command: string) => `duplicate skipped: ${command} is done`,
+  repeated: (command: string) => `${command} was executed twice`,
+};
+
+const zh: typeof en = {
+  title: '序列号与会话表',
+  columns: ['客户端', '最新序列号', '结果'],
+  reply: (ok) => (ok ? '成功' : '失败'),
+  more: (count) => `另有 ${count} 行`,
+  empty: '会话表为空。',
+  off: '未启用会话，没有会话表。',
+  compacted: '日志中没有命令',
+  entry: (index) => `条目 ${index}`,
+  fate: { waiting: '未应用', executed: '已执行', skipped: '已跳过', repeated: '再次执行' },
+  skipped: (command) => `跳过重复请求：${command} 已执行过`,
+  repeated: (command) => `${command} 被执行了两次`,
+};
+
+const commandOf = ({ client, serial }: Omit<Serial, 'index'>): string => `${client}#${serial}`;
+
+export const drawing: Drawing<SessionFacts> = {
+  facts: sessionFacts,
+  styles,
+
+  /** Only a duplicate is worth the room. */
+  pointer(run, focus) {
+    if (!can(run, 'raft') || (focus.kind !== 'server' && focus.kind !== 'entry')) return null;
+    const at = focus.kind === 'server' ? { server: focus.id } : { server: focus.server, index: focus.index };
+    const [last, previous] = sessionFacts(run, at)?.entries.toReversed() ?? [];
+    const isDuplicate = last?.fate === 'skipped' || last?.fate === 'repeated';
+    return isDuplicate || (last && previous && isSameCommand(last, previous)) ? at : null;
+  },
+
+  view({ server, look, entries, table, hiddenRows }, { t, language }) {
+    const w = { en, zh }[language];
+    const last = entries.at(-1);
+    const outcome = last && (last.fate === 'skipped' || last.fate === 'repeated') && w[last.fate](commandOf(last));
+    const noRows = table ? w.empty : w.off;
+    const told = [
+      ...entries.map((entry) => `${w.entry(entry.index)}, ${commandOf(entry)}, ${w.fate[entry.fate]}`),
+      ...(table?.length ? table.map((row) => `${w.columns[1]} ${commandOf(row)}, ${w.reply(row.ok)}`) : [noRows]),
+    ];
+    return {
+      title: w.title,
+      text: `${t.serverName(server)}: ${told.join('; ')}`,
+      body: html`<div class="stack">
+        <div class="line">
+          ${serverDot(t, server, look)}
+          ${entries.length === 0 ? html`<span class="note">${w.compacted}</span>` : nothing}
+          ${entries.map(
+            (entry) => html`<div class="command">
+              ${entryBox(entry.term, commandOf(entry))}
+              <span class="note">${w.entry(entry.index)}: ${w.fate[entry.fate]}</span>
+            </div>`,
+          )}
+        </div>
+        ${
+          table?.length
+            ? html`<table>
+              <tr>${w.columns.map((name) => html`<th>${name}</th>`)}</tr>
+              ${table.map((row) => html`<tr><td>${row.client}</td><td>${row.serial}</td><td>${w.reply(row.ok)}</td></tr>`)}
+            </table>`
+            : html`<span class="note">${noRows}</span>`
+        }
+        ${outcome ? verdict(outcome, last.fate === 'skipped' ? 'warn' : 'bad') : nothing}
+        ${hiddenRows > 0 && !outcome ? html`<span class="note">${w.more(hiddenRows)}</span>` : nothing}
+      </div>`,
+    };
+  },
+};

@@ -1,0 +1,458 @@
+import { scaleLinear } from 'd3-scale';
+import { html, nothing, render, svg, type TemplateResult } from 'lit';
+import type { HistoryReport, Level, Marker, OperationView } from '../../analysis/index.js';
+import { preventFling } from '../../ui/fling.js';
+import { figureButtons } from '../../ui/graphics/buttons.js';
+import { pointerIn, screenScale } from '../../ui/screen-scale.js';
+import { adopt } from '../../ui/sheet.js';
+import type { PanelHost } from '../../ui/view.js';
+import { WideView } from '../../ui/wide-view.js';
+import { hasModifier, isComposing } from '../../util/key-event.js';
+import { shortcutKey } from '../../util/shortcut-key.js';
+import { AXIS_HEIGHT, axis, FILE_AXIS_HEIGHT, fileAxis, marksInView, type WorldMark, worldMarks } from './axis.js';
+import { bars, FULL_SIZES, orderPath, type Scene, type Sizes, sizesFor, tops } from './bars.js';
+import { defaultSpan, isCrowded, violationSpan } from './default-span.js';
+import { type DetailsProps, details } from './details.js';
+import css from './history.css?inline';
+import { type Lane, lay, neighbour, type Placed } from './lanes.js';
+import { legend } from './legend.js';
+import { levels } from './levels.js';
+import { firstError, Points, pointsOf, unplaced } from './points.js';
+import type { HistoryState, Outlook, Past } from './state.js';
+import { checkStatus, figureVerdict, isAllowed } from './status.js';
+import { everything, follow, pan, reveal, type Span, zoom } from './window.js';
+
+/** From this width on, the verdicts stand beside the chart. Their column and its gap are as wide as in history.css. */
+const BESIDE_FROM = 800;
+const BESIDE_WIDTH = 396;
+const ZOOM = 1.6;
+/** A press that moves further is a drag. */
+const DRAG_PX = 4;
+/** The height of a line of the verdict in a figure, as in history.css. */
+const VERDICT_LINE = 15;
+/** Below this width, the weaker levels take a third line. */
+const TWO_LINES_FROM = 520;
+
+/** Client operations as intervals over time, one lane per client, with the result of the consistency check. */
+export class HistoryView extends WideView {
+  #state: HistoryState | null = null;
+  #operations: readonly OperationView[] | null = null;
+  #lanes: Lane[] = [];
+  #markers: readonly Marker[] | null = null;
+  #marks: WorldMark[] = [];
+  #span: Span = { fromMs: 0, toMs: 1 };
+  /** The user chose the window. Otherwise it adapts as the run grows. */
+  #chosen = false;
+  #following = true;
+  #active: number | null = null;
+  /** The moment and the operation under the pointer. */
+  #cursor: number | null = null;
+  #hovered: number | null = null;
+  #level: Level | null = null;
+  #report: HistoryReport | null = null;
+  /** "First error" was pressed and found nothing. */
+  #foundNoError = false;
+  #points = new Points();
+  #drag: { x: number; span: Span; moved: boolean } | null = null;
+
+  readonly #past: Past;
+
+  constructor(host: PanelHost & { invalidate?(): void }, past: Past) {
+    super(host);
+    this.#past = past;
+    adopt(this.root, css);
+    this.root.addEventListener('keydown', (event) => this.#onKey(event));
+    this.root.addEventListener('focusin', (event) => this.#onFocus(event));
+  }
+
+  /** Clears the window and the selection, for another history. */
+  reset(): void {
+    this.#chosen = false;
+    this.#active = null;
+    this.#hovered = null;
+    this.#cursor = null;
+  }
+
+  get outlook(): Outlook {
+    return { span: this.#chosen ? this.#span : null, follows: this.#following };
+  }
+
+  set outlook({ span, follows }: Outlook) {
+    this.#chosen = span !== null;
+    if (span) this.#span = span;
+    this.#following = follows;
+  }
+
+  update(state: HistoryState): void {
+    this.#state = state;
+    if (state.operations !== this.#operations) {
+      this.#lanes = lay(state.operations, this.#lanes, this.#operations ?? []);
+      this.#operations = state.operations;
+      this.#foundNoError = false;
+    }
+    if (state.markers !== this.#markers) {
+      this.#markers = state.markers;
+      this.#marks = worldMarks(state.markers);
+    }
+    const report = state.check.status === 'checked' ? state.check.report : null;
+    const isNew = report !== this.#report;
+    if (isNew) this.#setReport(report);
+    if (!this.#chosen) this.#span = defaultSpan(state, this.#lanes, this.#scene(state).width);
+    const isWhole = state.storySpan && !this.#chosen && !isCrowded(this.#lanes);
+    if (this.#following && !state.imported && !isWhole) this.#keepInView(state);
+    this.#render(state);
+    if (isNew && state.imported) this.#showViolation(state);
+  }
+
+  /** Draws the order of the strongest level that has one. */
+  #setReport(report: HistoryReport | null): void {
+    this.#report = report;
+    this.#foundNoError = false;
+    this.#show(report?.levels.find(({ witness, prefix }) => witness.length + prefix.length > 0)?.level ?? null);
+  }
+
+  #show(level: Level | null): void {
+    this.#level = level;
+    const result = this.#report?.levels.find((one) => one.level === level);
+    this.#points = result ? pointsOf(this.#operations ?? [], result) : new Points();
+  }
+
+  #keepInView({ timeMs, endTimeMs, playing }: HistoryState): void {
+    const { fromMs, toMs } = this.#span;
+    if (timeMs >= fromMs && timeMs <= toMs) return;
+    this.#span = playing ? follow(timeMs, toMs - fromMs, endTimeMs) : reveal(this.#span, timeMs, timeMs, endTimeMs);
+  }
+
+  // ---------------------------------------------------------------- drawing
+
+  protected draw(): void {
+    if (this.#state) this.#render(this.#state);
+  }
+
+  #render(state: HistoryState): void {
+    const { t } = this;
+    const words = t.history;
+    const { check, operations, imported } = state;
+    const report = this.#report;
+    const isEmpty = this.#lanes.length === 0;
+    if (state.stale) {
+      if (this.width === 0) return;
+      render(
+        isEmpty
+          ? html`<p class="quiet no-operations">${words.noneInFigure}</p>`
+          : [this.#chart(state), figureVerdict(state.stale, report, this.#isAllowed(state), t)],
+        this.root,
+      );
+      return;
+    }
+    // One button for both, so that the focus stays where it is.
+    const isChecking = check.status === 'checking';
+    render(
+      html`
+        ${state.header}
+        <div class="history-bar">
+          <button type="button" class="small" data-do=${isChecking ? 'cancel-check' : 'check-history'} ?disabled=${isEmpty} @click=${() => this.emit('checkHistory', !isChecking)}>${isChecking ? words.cancel : check.status === 'checked' ? words.checkAgain : words.check}</button>
+          <button type="button" class="small" data-do="first-error" ?disabled=${isEmpty} @click=${() => this.#toFirstError()}>${words.firstError}</button>
+          ${state.tools}
+          <span class="group zoom" role="group">
+            <button type="button" class="small" data-do="zoom-out" title=${words.zoomOut} aria-label=${words.zoomOut} @click=${() => this.#zoom(ZOOM)}>−</button>
+            <button type="button" class="small" data-do="zoom-in" title=${words.zoomIn} aria-label=${words.zoomIn} @click=${() => this.#zoom(1 / ZOOM)}>+</button>
+            <button type="button" class="small" data-do="zoom-all" @click=${() => this.#zoomAll()}>${words.zoomAll}</button>
+            <label class="check" ?hidden=${imported !== undefined}><input type="checkbox" name="follow" .checked=${this.#following} @change=${(event: Event) => this.#follow(event)} /> ${words.follow}</label>
+          </span>
+          <span class="group">
+            ${figureButtons(t, 'history', (command) => this.emit('figure', command), isEmpty)}
+          </span>
+        </div>
+        <p class="check-status" role="status">${checkStatus(state, this.#foundNoError, t)}</p>
+        <div class="history-body ${this.#isBeside ? 'beside' : ''}">
+          <div class="history-main">${isEmpty ? html`<p class="quiet">${words.none}</p>` : html`${this.#chart(state)}${legend(t, imported === undefined)}`}</div>
+          ${report ? levels({ report, operations, imported, shown: this.#level, onLevel: (level) => this.#toggle(level), onOperation: (id) => this.#goTo(id) }, t) : nothing}
+        </div>
+      `,
+      this.root,
+    );
+  }
+
+  get #sizes(): Sizes {
+    if (!this.#state?.stale || this.height === 0) return FULL_SIZES;
+    const lines = this.#report?.levels[0]?.verdict === 'violated' && this.width < TWO_LINES_FROM ? 3 : 2;
+    return sizesFor(this.#lanes, this.height - AXIS_HEIGHT - lines * VERDICT_LINE - 2);
+  }
+
+  /** A figure states the result below its chart. */
+  get #isBeside(): boolean {
+    return !this.#state?.stale && this.#report !== null && this.width >= BESIDE_FROM;
+  }
+
+  /** The chart. `undefined`: there are no operations; `null`: nothing has been drawn yet. */
+  figure(): Element | null | undefined {
+    return this.#state && (this.root.querySelector('.chart') ?? undefined);
+  }
+
+  #chart(state: HistoryState): TemplateResult {
+    const { t } = this;
+    const { imported } = state;
+    const scene = this.#scene(state);
+    const { gutter, width, span } = scene;
+    const x = scaleLinear([span.fromMs, span.toMs], [gutter, gutter + width]);
+    const height = tops(this.#lanes, scene.sizes).at(-1) as number;
+    const line = (time: number, name: string) =>
+      time >= span.fromMs && time <= span.toMs
+        ? svg`<line class=${name} x1=${x(time)} x2=${x(time)} y1="0" y2=${height}></line>`
+        : nothing;
+    const path = orderPath(scene);
+    return html`
+      <div class="chart ${this.#isAllowed(state) ? 'allowed' : ''}" @pointermove=${this.#onMove} @pointerleave=${this.#onLeave} @pointerdown=${this.#onDown} @pointerup=${this.#onUp} @pointercancel=${this.#onLeave} @wheel=${this.#onWheel}>
+        <svg class="time-axis" width=${gutter + width} height=${imported ? FILE_AXIS_HEIGHT : AXIS_HEIGHT} aria-hidden="true"><g transform="translate(${gutter} 0)">${imported ? fileAxis(imported, span, width, t) : axis(this.#marks, span, width, state.endTimeMs, t, state.memberTerms)}</g></svg>
+        <div class="lanes scroller" @scroll=${() => this.draw()}>
+          <svg class="lanes-drawn" width=${gutter + width} height=${height} role="group" aria-label=${imported ? t.history.file.chartLabel : t.history.chartLabel}>
+            <defs><clipPath id=${scene.clip}><rect x="0" y="-4" width=${width} height=${height}></rect></clipPath></defs>
+            ${marksInView(this.#marks, span, width).map(({ mark, x: at }) => svg`<line class="world-line ${mark.kind}" x1=${gutter + at} x2=${gutter + at} y1="0" y2=${height}></line>`)}
+            ${bars(scene, t)}
+            ${path ? svg`<g transform="translate(${gutter} 0)" clip-path="url(#${scene.clip})"><path class="order" d=${path}></path></g>` : nothing}
+            ${line(state.timeMs, 'playhead')}
+            ${this.#cursor === null ? nothing : line(this.#cursor, 'cursor')}
+          </svg>
+        </div>
+      </div>
+      ${state.stale ? nothing : details(this.#detailsProps(state), t, { seekTime: (timeMs) => this.emit('seekTime', timeMs), explain: (op) => this.#explain(op) })}
+    `;
+  }
+
+  /** Explains the outcome of an operation, seeking to it first if it is after the playhead. */
+  #explain(op: OperationView): void {
+    if (this.#past.eventOf(op) === null) this.emit('seekTime', op.returnedMs ?? op.calledMs);
+    const event = this.#past.eventOf(op);
+    if (event !== null) this.emit('explain', event);
+  }
+
+  #scene({ ticks, timeMs, imported, stale, isInLab }: HistoryState): Scene {
+    const width = Math.max(this.width - (this.#isBeside ? BESIDE_WIDTH : 0), 120);
+    const gutter = width < 420 || stale ? 52 : 78;
+    const scroller = this.root.querySelector('.lanes');
+    return {
+      sizes: this.#sizes,
+      isNumbered: stale === undefined,
+      labelsBeside: stale !== undefined || imported !== undefined || isInLab === true,
+      lanes: this.#lanes,
+      ticks,
+      span: this.#span,
+      width: width - gutter,
+      gutter,
+      clip: `${this.id}-clip`,
+      top: scroller?.scrollTop ?? 0,
+      height: innerHeight,
+      active: this.#active,
+      points: this.#points,
+      unplaced: stale && !this.#report ? new Set(stale.map(({ id }) => id)) : this.#unplaced(),
+      timeMs,
+      imported,
+    };
+  }
+
+  #isAllowed({ operations, stale }: HistoryState): boolean {
+    return stale !== undefined && isAllowed(operations, stale, this.#report);
+  }
+
+  /** The operations that violate the shown level, or else the strongest violated one. */
+  #unplaced(): Set<number> {
+    const results = this.#report?.levels ?? [];
+    const result =
+      results.find(({ level }) => level === this.#level) ?? results.find(({ verdict }) => verdict === 'violated');
+    return new Set(result ? unplaced(result) : []);
+  }
+
+  #detailsProps({ operations, imported }: HistoryState): DetailsProps {
+    const id = this.#hovered ?? this.#active;
+    const op = id === null ? undefined : operations[id];
+    const moment = this.#cursor ?? op?.calledMs;
+    return {
+      op,
+      point: id === null ? undefined : this.#points.get(id),
+      isUnplaced: id !== null && this.#unplaced().has(id),
+      cursorMs: this.#cursor,
+      recalled: moment === undefined || imported ? null : this.#past.recall(moment),
+      lanes: this.#lanes,
+      marks: this.#marks,
+      imported,
+    };
+  }
+
+  // ---------------------------------------------------------------- the window
+
+  #choose(span: Span): void {
+    this.#span = span;
+    this.#chosen = true;
+    this.draw();
+  }
+
+  #zoom(factor: number, aroundMs?: number): void {
+    const { fromMs, toMs } = this.#span;
+    const { timeMs = 0, endTimeMs = 1 } = this.#state ?? {};
+    const here = timeMs >= fromMs && timeMs <= toMs ? timeMs : (fromMs + toMs) / 2;
+    this.#choose(zoom(this.#span, factor, aroundMs ?? here, endTimeMs));
+  }
+
+  #zoomAll(): void {
+    this.#choose(everything(this.#state?.endTimeMs ?? 1));
+  }
+
+  #follow(event: Event): void {
+    this.#following = (event.target as HTMLInputElement).checked;
+    if (this.#state) this.update(this.#state);
+  }
+
+  #toggle(level: Level): void {
+    this.#show(level === this.#level ? null : level);
+    this.draw();
+  }
+
+  #toFirstError(): void {
+    const found = firstError(this.#operations ?? [], this.#report);
+    this.#foundNoError = found === null;
+    if (found === null) this.draw();
+    else this.#goTo(found);
+  }
+
+  /** A file has no playhead to follow, so the window zooms to the operations of its violation. */
+  #showViolation(state: HistoryState): void {
+    const span = this.#report && violationSpan(state, this.#report, this.#scene(state).width);
+    if (!span) return;
+    this.#span = span;
+    this.#toFirstError();
+  }
+
+  #seek(timeMs: number): void {
+    if (!this.#state?.imported) this.emit('seekTime', timeMs);
+  }
+
+  /** Selects an operation and seeks to its response, or to its invocation if it is pending. */
+  #goTo(id: number): void {
+    const op = this.#operations?.[id];
+    if (!op) return;
+    this.#pick(id);
+    this.#seek(op.returnedMs ?? op.calledMs);
+    this.draw();
+  }
+
+  /** Selects an operation and scrolls it into view. */
+  #pick(id: number): Placed | undefined {
+    const placed = this.#lanes.flatMap(({ all }) => all.filter(({ op }) => op.id === id))[0];
+    if (!placed || !this.#state) return undefined;
+    this.#active = id;
+    // The selection takes precedence over a resting pointer.
+    this.#hovered = null;
+    this.#cursor = null;
+    const { calledMs, returnedMs } = placed.op;
+    this.#span = reveal(this.#span, calledMs, returnedMs ?? calledMs, this.#state.endTimeMs);
+    this.#chosen = true;
+    const scroller = this.root.querySelector('.lanes');
+    const top = tops(this.#lanes, this.#sizes)[placed.lane] ?? 0;
+    if (scroller && (top < scroller.scrollTop || top + 40 > scroller.scrollTop + scroller.clientHeight))
+      scroller.scrollTop = top - 20;
+    return placed;
+  }
+
+  // ---------------------------------------------------------------- keyboard and pointer
+
+  #onKey(event: KeyboardEvent): void {
+    const target = event.target instanceof Element ? event.target.closest<SVGElement>('[data-op]') : null;
+    if (!target || isComposing(event) || hasModifier(event)) return;
+    const id = Number(target.dataset.op);
+    const op = this.#operations?.[id];
+    if (!op) return;
+    if (['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown', 'Home', 'End'].includes(event.key)) {
+      const from = this.#lanes.flatMap(({ all }) => all.filter((placed) => placed.op.id === id))[0];
+      const next = from && neighbour(this.#lanes, from, event.key);
+      if (next) this.#moveTo(next.op.id);
+    } else if (event.key === 'Enter' || event.key === ' ') {
+      this.#active = id;
+      this.#seek(event.shiftKey ? (op.returnedMs ?? op.calledMs) : op.calledMs);
+    } else if (['+', '=', '-'].includes(shortcutKey(event))) {
+      this.#zoom(shortcutKey(event) === '-' ? ZOOM : 1 / ZOOM, op.calledMs);
+    } else if (shortcutKey(event) === '0') {
+      this.#zoomAll();
+    } else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  #moveTo(id: number): void {
+    if (!this.#pick(id) || !this.#state) return;
+    this.#render(this.#state);
+    this.root.querySelector<SVGElement>(`[data-op="${id}"]`)?.focus();
+  }
+
+  #onFocus(event: FocusEvent): void {
+    const target = event.target instanceof Element ? event.target.closest<SVGElement>('[data-op]') : null;
+    if (!target || Number(target.dataset.op) === this.#active) return;
+    this.#active = Number(target.dataset.op);
+    this.draw();
+  }
+
+  #timeAt(event: MouseEvent): number | null {
+    const drawn = this.root.querySelector('.lanes-drawn');
+    if (!drawn || !this.#state) return null;
+    const { gutter, width, span } = this.#scene(this.#state);
+    const at = pointerIn(drawn, event).x - gutter;
+    return at < 0 || at > width ? null : scaleLinear([0, width], [span.fromMs, span.toMs])(at);
+  }
+
+  readonly #onMove = (event: PointerEvent): void => {
+    const op = event.target instanceof Element ? event.target.closest<SVGElement>('[data-op]') : null;
+    this.#hovered = op ? Number(op.dataset.op) : null;
+    this.#cursor = this.#timeAt(event);
+    if (this.#drag) {
+      const moved = (event.clientX - this.#drag.x) / screenScale(event.currentTarget as Element);
+      this.#drag.moved ||= Math.abs(moved) > DRAG_PX;
+      const { span } = this.#drag;
+      const { width } = this.#scene(this.#state as HistoryState);
+      if (this.#drag.moved)
+        this.#choose(pan(span, (-moved / width) * (span.toMs - span.fromMs), this.#state?.endTimeMs ?? 1));
+    }
+    this.draw();
+  };
+
+  readonly #onLeave = (): void => {
+    this.#drag = null;
+    this.#hovered = null;
+    this.#cursor = null;
+    this.draw();
+  };
+
+  readonly #onDown = (event: PointerEvent): void => {
+    preventFling(event, 'horizontal');
+    if (event.button === 0) this.#drag = { x: event.clientX, span: this.#span, moved: false };
+  };
+
+  readonly #onUp = (event: PointerEvent): void => {
+    const dragged = this.#drag?.moved ?? true;
+    this.#drag = null;
+    const time = this.#timeAt(event);
+    if (dragged || time === null) return;
+    const target = event.target instanceof Element ? event.target : null;
+    const clump = target?.closest<SVGElement>('.clump');
+    if (clump) {
+      const from = Number(clump.dataset.from);
+      const to = Number(clump.dataset.to);
+      const margin = Math.max(1, (to - from) * 0.1);
+      this.#choose({ fromMs: Math.max(0, from - margin), toMs: to + margin });
+      return;
+    }
+    const op = target?.closest<SVGElement>('[data-op]');
+    if (op) this.#active = Number(op.dataset.op);
+    this.#seek(time);
+    this.draw();
+  };
+
+  /** Ctrl+wheel zooms and a horizontal wheel pans. The plain wheel scrolls. */
+  readonly #onWheel = (event: WheelEvent): void => {
+    const { fromMs, toMs } = this.#span;
+    if (event.ctrlKey) this.#zoom(event.deltaY > 0 ? 1.2 : 1 / 1.2, this.#timeAt(event) ?? undefined);
+    else if (Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
+      this.#choose(pan(this.#span, (event.deltaX / this.width) * (toMs - fromMs), this.#state?.endTimeMs ?? 1));
+    } else return;
+    event.preventDefault();
+  };
+}

@@ -1,0 +1,204 @@
+import type { HistoryFile } from '../../analysis/clients/history-file.js';
+import { staleReads } from '../../analysis/clients/stale-reads.js';
+import type { OperationView } from '../../analysis/index.js';
+import * as is from '../../engine/arguments.js';
+import { can, type Run } from '../../engine/run.js';
+import { endOf, type Story, startOf } from '../../scenario/presentation/story.js';
+import { whileAlive } from '../../store/failure.js';
+import type { Notes, Resumable } from '../../store/panel-state.js';
+import { checkRecording, runCheck } from '../../store/queries/consistency-check.js';
+import { objectWith, orNull, span } from '../../store/session/stored-shapes.js';
+import { layoutOf } from '../../store/tabs.js';
+import { pictured } from '../../ui/graphics/portrait.js';
+import type { PanelContext, RunMount, RunPanel } from '../../ui/panel.js';
+import { Check, MAX_OPERATIONS, MomentCheck } from './check.js';
+import { HistoryFeed } from './feed.js';
+import { fileHeader, filePicker } from './file-controls.js';
+import { HistoryView } from './history.js';
+import { ImportedHistory, initialOption } from './imported.js';
+import { eventOf } from './operation-event.js';
+import type { CheckState, Outlook } from './state.js';
+import { StateAtTime } from './state-at-time.js';
+
+/** What survives a reload. A check is deterministic, so it is repeated instead of stored. */
+interface HistoryNotes {
+  outlook: Outlook;
+  /** Whether the history was checked. Stored sessions have this key. */
+  isJudged: boolean;
+}
+
+const historyNotes = objectWith<HistoryNotes>({
+  outlook: objectWith({ span: orNull(span), follows: is.boolean }),
+  isJudged: is.boolean,
+});
+
+export const mount: RunMount = (context) => context.store.panels.attach('history', new HistoryPanel(context));
+
+/** Shows and checks the client history of the run, or that of a file. */
+class HistoryPanel implements RunPanel, Resumable {
+  readonly #context: PanelContext;
+  readonly #view: HistoryView;
+  readonly #feed = new HistoryFeed();
+  readonly #stateAtTime = new StateAtTime();
+  readonly #runCheck: Check;
+  readonly #fileCheck: Check;
+  readonly #momentCheck: MomentCheck;
+  #run: Run | null = null;
+  /** The branch that `#runCheck` is about. */
+  #checkedBranch = -1;
+  /** The run had been checked before the page was reloaded. */
+  #wasChecked = false;
+  #shown: { file: HistoryFile; imported: ImportedHistory } | null = null;
+
+  readonly commands = {
+    checkHistory: (on: boolean, run: Run) => {
+      if (!on) (this.#shown ? this.#fileCheck : this.#runCheck).cancel();
+      else if (this.#shown) this.#checkFile(this.#shown.file, this.#shown.imported);
+      else this.#checkRun(run);
+    },
+  };
+
+  constructor(context: PanelContext) {
+    this.#context = context;
+    this.#runCheck = new Check(context.invalidate);
+    this.#fileCheck = new Check(context.invalidate);
+    this.#momentCheck = new MomentCheck(context.invalidate);
+    this.#view = new HistoryView(context, {
+      recall: (timeMs) => {
+        const holdings = whileAlive(() => this.#run && this.#stateAtTime.at(this.#run, timeMs));
+        return holdings && { holdings };
+      },
+      eventOf: (operation) => this.#run && eventOf(this.#run, operation),
+    });
+  }
+
+  update(run: Run): void {
+    const file = this.#context.store.state.historyFile;
+    if (file?.history !== this.#shown?.file.history) {
+      this.#view.reset();
+      this.#fileCheck.clear();
+      this.#shown = null;
+    }
+    if (file) this.#showFile(file);
+    else this.#showRun(run);
+  }
+
+  /** The chart; `undefined` if there are no operations. */
+  figure() {
+    const chart = this.#view.figure();
+    const name = this.#shown?.file.name;
+    if (!chart || name === undefined) return chart;
+    const picture = pictured(chart);
+    const about = this.#context.t.panels.history;
+    return picture && { ...picture, about, instead: { id: name, title: name, rulesOff: 0 } };
+  }
+
+  notes(run: Run): Notes {
+    if (run !== this.#run) return {};
+    const { status } = this.#runCheck.state;
+    const isCurrent = run.frame().header.branch === this.#checkedBranch;
+    const isChecked = this.#wasChecked || (isCurrent && (status === 'checking' || status === 'checked'));
+    const outlook = this.#shown ? { span: null, follows: true } : this.#view.outlook;
+    return { ofRun: { outlook, isJudged: isChecked } satisfies HistoryNotes };
+  }
+
+  resume({ ofRun }: Notes, run: Run): void {
+    if (ofRun === undefined) return;
+    const { outlook, isJudged: isChecked } = historyNotes(ofRun, 'notes');
+    this.#view.outlook = outlook;
+    this.#wasChecked = isChecked;
+    this.#run = run;
+  }
+
+  dispose(): void {
+    this.#runCheck.cancel();
+    this.#fileCheck.cancel();
+    this.#momentCheck.dispose();
+    this.#view.dispose();
+  }
+
+  #showRun(run: Run): void {
+    const { root, store, t } = this.#context;
+    const { surface } = store;
+    if (run !== this.#run) {
+      this.#run = run;
+      this.#wasChecked = false;
+      this.#runCheck.clear();
+      this.#view.reset();
+    }
+    if (this.#wasChecked) this.#checkRun(run);
+    const { branch, step, timeMs, endTimeMs } = run.frame().header;
+    const { playing, tab } = store.state;
+    const story = surface.staysInStory ? store.story : null;
+    const { markers } = store.summary;
+    const { operations, ticks } = this.#feed.read(run);
+    const moment = { frameKey: `${branch} ${step}`, playing, operations: operations.length };
+    const checked: CheckState = branch === this.#checkedBranch ? this.#runCheck.state : { status: 'none' };
+    this.#view.update({
+      // A figure must not give away what its story has not reached.
+      ...(story && operations.length <= MAX_OPERATIONS
+        ? { operations: run.history(), ticks: new Map() }
+        : { operations, ticks }),
+      storySpan: story && spanOf(story, operations),
+      stale: surface.marksStaleReads ? staleReads(operations, timeMs) : undefined,
+      isInLab: layoutOf(tab) === 'lab',
+      timeMs,
+      endTimeMs,
+      playing,
+      // A baseline design marks each stale read, which its lesson asks the learner to predict.
+      markers: story && can(run, 'baseline') ? markers.filter((marker) => marker.step <= step) : markers,
+      memberTerms: store.loader.workbench?.termStarts(),
+      check: surface.checksEachMoment && can(run, 'act') ? this.#momentCheck.at(run, moment) : checked,
+      tools: filePicker(root, t),
+    });
+  }
+
+  #showFile(file: HistoryFile): void {
+    const { root, t } = this.#context;
+    const imported = this.#shown?.imported ?? new ImportedHistory(file.history);
+    if (file !== this.#shown?.file) {
+      // The last result was for other options.
+      this.#fileCheck.clear();
+      this.#checkFile(file, imported);
+    }
+    this.#shown = { file, imported };
+    this.#view.update({
+      operations: imported.operations,
+      ticks: new Map(),
+      markers: [],
+      playing: false,
+      timeMs: Number.POSITIVE_INFINITY,
+      endTimeMs: imported.end,
+      imported,
+      check: this.#fileCheck.state,
+      header: fileHeader(root, file, this.#fileCheck.state, t),
+      tools: filePicker(root, t),
+    });
+  }
+
+  #checkRun(run: Run): void {
+    if (!can(run, 'act')) return;
+    const { branch, step, headStep, endTimeMs } = run.frame().header;
+    if (branch !== this.#checkedBranch) this.#runCheck.clear();
+    this.#checkedBranch = branch;
+    this.#wasChecked = false;
+    const recording = (step === headStep ? run : run.at(headStep)).pack();
+    this.#runCheck.start(endTimeMs, (hooks) => checkRecording(recording, hooks));
+  }
+
+  #checkFile({ text, initial, nilMatchesAny }: HistoryFile, imported: ImportedHistory): void {
+    const options = { ...initialOption(initial), nilMatchesAny };
+    this.#fileCheck.start(imported.end, async (hooks) =>
+      imported.renumber(await runCheck((workshop) => workshop.check(text, { ...options, ...hooks }))),
+    );
+  }
+}
+
+/** The part of a story in which clients are active. */
+function spanOf(story: Story, operations: readonly OperationView[]): { fromMs: number; toMs: number } {
+  const startMs = startOf(story).timeMs;
+  const endMs = endOf(story).timeMs;
+  const fromMs = Math.min(endMs, Math.max(startMs, operations[0]?.calledMs ?? 0));
+  const lastMs = operations.reduce((last, { returnedMs }) => Math.max(last, returnedMs ?? endMs), fromMs);
+  return { fromMs, toMs: Math.min(endMs, lastMs) };
+}

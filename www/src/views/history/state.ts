@@ -1,0 +1,57 @@
+// What the history view is given to draw.
+
+import type { TemplateResult } from 'lit';
+import type { TermStart } from '../../analysis/events/terms.js';
+import type { Failure, HistoryReport, Marker, OperationView } from '../../analysis/index.js';
+import type { Tick } from './bars.js';
+import type { ImportedHistory } from './imported.js';
+import type { Recalled } from './values.js';
+import type { Span } from './window.js';
+
+/** The state of a consistency check. */
+export type CheckState =
+  | { status: 'none' }
+  | { status: 'checking'; decided: number }
+  | { status: 'failed'; failure: Failure }
+  /** `untilMs` is the end of the history that was checked. */
+  | { status: 'checked'; report: HistoryReport; untilMs: number };
+
+export interface HistoryState {
+  /** All operations of the branch, also those after the present moment. */
+  operations: readonly OperationView[];
+  ticks: ReadonlyMap<string, readonly Tick[]>;
+  markers: readonly Marker[];
+  /** In the application, where the bands begin. Otherwise the markers tell that. */
+  memberTerms?: readonly TermStart[] | undefined;
+  timeMs: number;
+  endTimeMs: number;
+  playing: boolean;
+  check: CheckState;
+  /** Set if the operations come from a file. Then there is no run to seek in. */
+  imported?: ImportedHistory;
+  /** Shown above the toolbar, and in it. */
+  header?: TemplateResult;
+  tools?: TemplateResult;
+  /** The application shows the Lab, where the chart has room for labels beside its bars. */
+  isInLab?: boolean;
+  /** From a figure's start to its end. */
+  storySpan?: Span | null;
+  /** Set in a figure, which has no controls: the stale reads up to the present moment. */
+  stale?: readonly OperationView[] | undefined;
+}
+
+/** The visible part of the history. */
+export interface Outlook {
+  /** `null`: chosen automatically. */
+  span: Span | null;
+  /** The playhead is kept in view. */
+  follows: boolean;
+}
+
+/** What the view asks about the run. */
+export interface Past {
+  /** The state machines at a time. */
+  recall(timeMs: number): Recalled | null;
+  /** The event that completed an operation, or invoked it if it is pending. `null`: that is after the playhead. */
+  eventOf(operation: OperationView): number | null;
+}

@@ -1,0 +1,11 @@
+// In free play, old things leave the stage. Their age is simulated time, so a paused run keeps them.
+
+import type { ClientFact } from '../../analysis/stage-facts.js';
+
+const ANSWER_MS = 500;
+const STALE_READ_MS = 1_500;
+
+/** Whether a request is still pending, or was answered a moment ago. One that reached no server is left to the sentence. */
+export const isRecent = ({ operation, server, stale }: ClientFact, timeMs: number): boolean =>
+  (server !== null || operation.outcome !== 'fail') &&
+  timeMs - (operation.returnedMs ?? timeMs) <= (stale ? STALE_READ_MS : ANSWER_MS);

@@ -1,0 +1,75 @@
+// Which clients are shown, and the words for their requests and answers.
+
+import type { ClientFact } from '../../../analysis/stage-facts.js';
+import type { CoreStrings } from '../../../i18n/index.js';
+import { hasClient } from '../../../scenario/presentation/highlight.js';
+import { outcomeText, requestText, valueText } from '../../../ui/request-text.js';
+import { unique } from '../lists.js';
+import type { Content } from './content.js';
+import type { Facts, ServerFacts } from './facts.js';
+
+/** The clients that get one of `lanes` lines. If not all fit, they are the highlighted ones and then the latest. */
+export function clientsShown(facts: Facts, { clients }: Content, lanes: number): string[] {
+  const latest = facts.clients.map(({ operation }) => operation.client);
+  const highlighted = latest.filter((name) => hasClient(facts.highlight, name));
+  const shown = unique([...highlighted, ...latest, ...clients]).slice(0, lanes);
+  return unique([...clients, ...latest]).filter((name) => shown.includes(name));
+}
+
+/** What the reader should look at among the clients' requests. */
+export interface Requests {
+  /** Their answers belong to an earlier moment, and could be misread as answers of this one. */
+  earlier: ClientFact[];
+  /** It gets the arrow to its server. Two arrows would share the margin, and neither could be followed. */
+  tied: ClientFact | undefined;
+}
+
+/** `previous` are the facts at the previous caption. A reader's moves have no captions, so each request ends the earlier arrows. */
+export function requestsAt({ clients, highlight }: Facts, previous: Facts | undefined, hasMoves: boolean): Requests {
+  const isHighlighted = ({ operation }: ClientFact) => hasClient(highlight, operation.client);
+  const isNew = (client: ClientFact) =>
+    !previous?.clients.some((shown) => isUnchanged(shown, client)) &&
+    !clients.some((other) => supersedes(other, client));
+  const candidates = [...clients.filter(isHighlighted), ...clients.filter((one) => isNew(one) && !isDoneWrite(one))];
+  const sinceMs = (hasMoves && clients[0]?.operation.calledMs) || 0;
+  return {
+    earlier: clients.filter((one) => one.operation.outcome && !one.stale && !isHighlighted(one) && !isNew(one)),
+    tied: candidates.find(
+      ({ server, serverCrashed, operation }) => server && !serverCrashed && operation.calledMs >= sinceMs,
+    ),
+  };
+}
+
+/** Whether a server still has the value that it returned to a stale read. */
+export const hasStaleValue = ({ id, state }: ServerFacts, key: string, { clients }: Facts): boolean =>
+  clients.some(
+    ({ stale, server, operation }) =>
+      stale && server === id && operation.key === key && operation.value === state.get(key),
+  );
+
+/** A reader's move can give a new request the id of one in the story, so the times must be equal too. */
+const isUnchanged = ({ operation: a }: ClientFact, { operation: b }: ClientFact): boolean =>
+  a.id === b.id && a.calledMs === b.calledMs && a.returnedMs === b.returnedMs && a.outcome === b.outcome;
+
+/** Whether a write to the same key began after a read had returned. */
+function supersedes({ operation: write }: ClientFact, { operation: read, stale }: ClientFact): boolean {
+  const isLater = write.id > read.id && write.calledMs >= (read.returnedMs ?? Infinity);
+  return read.kind === 'get' && !stale && write.kind !== 'get' && write.key === read.key && isLater;
+}
+
+/** Its entry already shows where it went. */
+const isDoneWrite = ({ operation: { kind, outcome } }: ClientFact): boolean => kind !== 'get' && outcome === 'ok';
+
+export const requestOf = ({ operation }: ClientFact, t: CoreStrings): string =>
+  operation.kind === 'put' && t.isLabel(operation.key, operation.value)
+    ? `append ${operation.key}`
+    : requestText(operation, false, Infinity);
+
+export const wholeValueOf = ({ operation }: ClientFact): string => valueText(operation.value, Infinity);
+
+/** `value` stands for the value that a read has returned. */
+export const answerOf = (client: ClientFact, t: CoreStrings, value = wholeValueOf(client)): string =>
+  client.operation.outcome ? outcomeText(client, value, t) : t.figure.waiting;
+
+export const describeClient = (client: ClientFact, t: CoreStrings): string =>
+  t.cluster.clientLabel(client.operation.client, client.server, `${requestOf(client, t)} → ${answerOf(client, t)}`);

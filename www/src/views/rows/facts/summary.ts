@@ -1,0 +1,104 @@
+// The summary: sentences below the rows about quorums, applied state, snapshots and faulty links.
+
+import { countVoters } from '../../../analysis/cluster/majority.js';
+import type { CoreStrings } from '../../../i18n/index.js';
+import { hasServer, reveals } from '../../../scenario/presentation/highlight.js';
+import { abridged } from '../../../ui/graphics/abridge.js';
+import type { Colour } from '../../../ui/graphics/palette.js';
+import { stateText } from '../../../ui/logs/snapshots.js';
+import { groupsOf, unique } from '../lists.js';
+import { listOf, wordsOf } from '../words.js';
+import type { Content } from './content.js';
+import { type Facts, leadsOrCampaigns, type ServerFacts } from './facts.js';
+import type { Note } from './notes.js';
+import { keysInRows } from './state.js';
+
+const MAX_KEYS = 8;
+/** A longer `key = value` is shortened. */
+const MAX_PAIR_LENGTH = 44;
+
+export function summaryOf(
+  facts: Facts,
+  { hasVoters, stateKeys, hiddenIds }: Content,
+  t: CoreStrings,
+  maxPairLength = MAX_PAIR_LENGTH,
+): Note[] {
+  const { highlight } = facts;
+  const notes = (fill: Colour, texts: string[]) => texts.map((text) => ({ text, fill }));
+  return [
+    ...notes(reveals(highlight, 'configuration') ? 'accent' : 'ink', hasVoters ? quorumTexts(facts, t) : []),
+    ...notes(
+      'accent',
+      reveals(highlight, 'state') ? stateTexts(facts, keysInRows(facts, stateKeys), t, maxPairLength) : [],
+    ),
+    ...notes('accent', reveals(highlight, 'snapshot') ? snapshotTexts(facts, t) : []),
+    ...notes('muted', faultTexts(facts, t)),
+    ...(hiddenIds.length > 0
+      ? [{ text: wordsOf(t).notShown(listOf(hiddenIds, t)), fill: 'muted', kind: 'aside' } as const]
+      : []),
+  ];
+}
+
+function snapshotTexts({ servers }: Facts, t: CoreStrings): string[] {
+  const compacted = servers.filter(({ lastIncludedIndex }) => lastIncludedIndex > 0);
+  return groupsOf(compacted, (one) => `${one.lastIncludedIndex} ${stateText(one.snapshot, t)}`).map((group) => {
+    const [{ lastIncludedIndex, lastIncludedTerm, snapshot }] = group;
+    return wordsOf(t).snapshotOf(namesOf(group, t), lastIncludedIndex, lastIncludedTerm, stateText(snapshot, t));
+  });
+}
+
+const namesOf = (servers: ServerFacts[], t: CoreStrings): string =>
+  servers.map(({ id }) => t.serverName(id)).join(wordsOf(t).comma);
+
+/** The quorum of the newest log, and that of each leader or candidate which counts other voters. */
+function quorumTexts({ servers, configuration, needsMajority }: Facts, t: CoreStrings): string[] {
+  const textOf = (own: Facts['configuration'], owners: string | null = null) => {
+    const sets = countVoters(own, () => true, needsMajority);
+    return wordsOf(t).needs(
+      owners,
+      sets.map(({ need, voters }) => [need, listOf(voters, t)]),
+    );
+  };
+  const groups = groupsOf(servers.filter(leadsOrCampaigns), (one) => textOf(one.configuration));
+  if (groups.every(([one]) => textOf(one.configuration) === textOf(configuration))) return [textOf(configuration)];
+  return groups.map((group) => textOf(group[0].configuration, namesOf(group, t)));
+}
+
+/** One sentence for each distinct state, unless the rows already show all of it. */
+function stateTexts(
+  { servers, keys: used, highlight }: Facts,
+  stateKeys: string[],
+  t: CoreStrings,
+  maxPairLength: number,
+): string[] {
+  const words = wordsOf(t);
+  const held = unique(servers.flatMap(({ state }) => [...state.keys()])).sort();
+  if (stateKeys.length > 0 && held.every((key) => stateKeys.includes(key))) return [];
+  const keys = unique([...used.filter((key) => held.includes(key)), ...held]).slice(0, MAX_KEYS);
+  const pairsOf = ({ state }: ServerFacts) =>
+    keys.toReversed().flatMap((key) => {
+      const value = state.get(key);
+      return value === undefined ? [] : t.isLabel(key, value) ? key : `${key} = ${value || '""'}`;
+    });
+  const all = unique(servers.flatMap(pairsOf));
+  const isHighlighted = (group: ServerFacts[]) => Number(group.some(({ id }) => hasServer(highlight, id)));
+  const running = servers.filter(({ look }) => look !== 'crashed');
+  return groupsOf(running, ({ state }) => JSON.stringify([...state].sort()))
+    .sort((a, b) => isHighlighted(b) - isHighlighted(a))
+    .map((group) => {
+      const pairs = pairsOf(group[0]).map((pair) => abridged(pair, ({ length }) => length <= maxPairLength, all));
+      const values = [...pairs, ...(pairs.length < group[0].state.size ? ['…'] : [])].join(words.comma);
+      return words.appliedBy(group.length < servers.length ? namesOf(group, t) : null, values || words.nothing);
+    });
+}
+
+function faultTexts({ faults, servers: { length } }: Facts, t: CoreStrings): string[] {
+  return groupsOf(faults, ({ text }) => text).map((group) => {
+    if (group.length === length * (length - 1)) return t.cluster.allLinks(group[0].text);
+    const links = group.flatMap(({ from, to }) => {
+      const isBoth = group.some((other) => other.from === to && other.to === from);
+      return isBoth && from > to ? [] : `${t.serverName(from)}${isBoth ? '–' : '→'}${t.serverName(to)}`;
+    });
+    return `${links.join(wordsOf(t).comma)}: ${group[0].text}`;
+  });
+}

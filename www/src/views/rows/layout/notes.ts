@@ -1,0 +1,104 @@
+// Shortens a row's notes, and breaks them into lines.
+
+import { reveals } from '../../../scenario/presentation/highlight.js';
+import { abridged } from '../../../ui/graphics/abridge.js';
+import { wrapped } from '../../../ui/graphics/text.js';
+import { hasStaleValue } from '../facts/clients.js';
+import type { Facts, ServerFacts } from '../facts/facts.js';
+import { type Note, notesOf, stateKeysOf } from '../facts/notes.js';
+import { appliedValue } from '../facts/state.js';
+import { wordsOf } from '../words.js';
+import type { PlanInput } from './plan.js';
+import { FONT, type View } from './view.js';
+
+type TextView = Pick<View, 'measure' | 't'>;
+
+/** Between two notes on a line. */
+export const NOTE_GAP_PX = 10;
+/** The widest that an applied value or the column of notes gets. */
+export const MAX_NOTE_PX = 170;
+/** The most lines of notes in a row. */
+export const MAX_NOTE_LINES = 2;
+const NUMBER = /-?\d+(?:[.,_]\d+)*/g;
+export const ELLIPSIS: Note = { text: '…', fill: 'muted' };
+
+/** A server's notes, and then its applied values. `statePrefix` stands before a value in place of its key. */
+export function rowNotes(
+  server: ServerFacts,
+  facts: Facts,
+  { content, view }: PlanInput,
+  statePrefix: string | undefined,
+): Note[] {
+  const keys = stateKeysOf(server, facts, content, view.t);
+  const fill = reveals(facts.highlight, 'state') ? 'accent' : 'ink';
+  const values = keys.map((key): Note => {
+    // Without this mark, the other keys would seem not to be applied.
+    const more = key === keys.at(-1) && server.state.size > keys.length ? ' …' : '';
+    const textOf = (one: ServerFacts) => (statePrefix ?? `${key} = `) + appliedValue(one, key);
+    const fits = (text: string) => view.measure(text + more, FONT.small) <= MAX_NOTE_PX;
+    const text = abridged(textOf(server), fits, facts.servers.map(textOf));
+    return {
+      text: text.endsWith('…') ? text : text + more,
+      fill: hasStaleValue(server, key, facts) ? 'danger' : fill,
+      kind: 'state',
+    };
+  });
+  return [...notesOf(server, facts, content, view.t), ...values];
+}
+
+export const widthOfNotes = (notes: Note[], { measure }: TextView): number =>
+  notes.reduce((px, { text }) => px + NOTE_GAP_PX + measure(text, FONT.small), notes.length > 0 ? -NOTE_GAP_PX : 0);
+
+/** Fills lines of `roomPx` with notes. If they need more than `maxLines`, a mark stands for the last notes. */
+export function flowNotes(notes: Note[], roomPx: number, view: TextView, maxLines = Infinity): Note[][] {
+  for (let count = notes.length; count >= 0; count--)
+    for (const shortened of shortenings(notes, count, view)) {
+      const lines = fillLines(shortened, roomPx, view);
+      if (lines.length <= maxLines) return lines;
+    }
+  return [];
+}
+
+/** The ways to show only the first `count` notes, the best first. */
+function shortenings(notes: Note[], count: number, { t }: TextView): Note[][] {
+  const [kept, omitted] = [notes.slice(0, count), notes.slice(count)];
+  const [next] = omitted;
+  if (!next) return [kept];
+  if (kept.at(-1)?.kind !== 'cut' || next.kind === 'cut') return [[...kept, ELLIPSIS]];
+  // After a list of servers, a bare "…" would suggest further cuts.
+  const text = next.kind === 'state' ? `${wordsOf(t).applied}: …` : wordsOf(t).moreNotes(omitted.length);
+  return [[...kept, { ...ELLIPSIS, text }], kept];
+}
+
+function fillLines(notes: Note[], roomPx: number, view: TextView): Note[][] {
+  const lines: Note[][] = [];
+  for (const piece of notes.flatMap((note) => wrapNote(note, roomPx, FONT.small, view))) {
+    const line = lines.at(-1);
+    if (line && widthOfNotes([...line, piece], view) <= roomPx) line.push(piece);
+    else lines.push([piece]);
+  }
+  return lines;
+}
+
+/** A note as lines of at most `roomPx`. */
+export const wrapNote = (note: Note, roomPx: number, font: number, view: TextView): Note[] =>
+  wrapText(note.text.replace(/[\t\n\r ]+/g, ' ').trim(), roomPx, font, view).map((text) => ({ ...note, text }));
+
+/** A number is never broken. It moves to the next line, and "…" stands for one that no line can hold. */
+function wrapText(text: string, roomPx: number, font: number, view: TextView): string[] {
+  const lines = wrapped(text, font, roomPx, false, view.measure);
+  const numbers = [...text.matchAll(NUMBER)].map(({ 0: digits, index }) => ({
+    start: index,
+    end: index + digits.length,
+  }));
+  let lineEnd = 0;
+  for (const line of lines) {
+    lineEnd = text.indexOf(line, lineEnd) + line.length;
+    const broken = numbers.find(({ start, end }) => start < lineEnd && lineEnd < end);
+    if (!broken) continue;
+    const { start, end } = broken;
+    const parts = start > 0 ? [text.slice(0, start).trim(), text.slice(start)] : [ELLIPSIS.text + text.slice(end)];
+    return parts.flatMap((part) => wrapText(part, roomPx, font, view));
+  }
+  return lines;
+}

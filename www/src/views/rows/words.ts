@@ -1,0 +1,127 @@
+import type { VoterSet } from '../../analysis/cluster/majority.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { RIGHT_TO_LEFT } from '../../ui/graphics/direction.js';
+import { languageIn } from '../../util/language.js';
+
+const en = {
+  label: 'The servers and their logs. The arrow keys show each entry in full.',
+  comma: ', ',
+  stop: '. ',
+  term: (term: number): string => `term ${term}`,
+  absent: 'not added yet',
+  notShown: (servers: string): string => `Not shown: ${servers}`,
+  log: 'log',
+  logOf: (key: string): string => `log of ${key}`,
+  empty: 'empty log',
+  entry: (index: number): string => `entry ${index}`,
+  endsAt: (index: number): string => `to ${index}`,
+  snapshot: 'snapshot',
+  applied: 'applied',
+  nothing: 'nothing',
+  appliedBy: (servers: string | null, values: string): string => `${servers ?? 'All servers'} applied: ${values}`,
+  snapshotOf: (servers: string, index: number, term: number, values: string): string =>
+    `Snapshot of ${servers} (index ${index}, term ${term})${values && `: ${values}`}`,
+  votedFor: (name: string): string => `voted for ${name}`,
+  timeout: (ms: number): string => `timeout ${ms} ms`,
+  onDisk: (index: number): string => (index > 0 ? `on disk up to ${index}` : 'no entry on disk'),
+  cutFrom: (servers: string): string => `cut from ${servers}`,
+  cannotHear: (servers: string): string => `cannot hear ${servers}`,
+  moreNotes: (count: number): string => `(${count} more ${count === 1 ? 'note' : 'notes'})`,
+  held: 'messages are held',
+  flapping: 'flapping',
+  sets: { all: 'voters', old: 'old', new: 'new' },
+  needs: (owners: string | null, sets: [need: number, voters: string][]): string =>
+    `${owners ? `For ${owners}, a` : 'A'} quorum needs ${sets.map((set) => set.join(' of ')).join(' and ')}`,
+  client: (name: string): string => `client ${name}`,
+  moreClients: (count: number): string => `${count} more ${count === 1 ? 'client' : 'clients'}`,
+  inFlight: (kind: string): string => `${kind} in flight`,
+  sentTo: (cargo: string, servers: string): string => `${cargo} to ${servers}`,
+  heartbeat: 'heartbeat',
+  vote: 'vote',
+  preVote: 'pre-vote',
+  preVotes: (granted: number, voters: number, of: VoterSet): string =>
+    `${of === 'all' ? '' : `${of} `}${granted} of ${voters} pre-votes`,
+  refusal: 'refusal',
+  rejection: 'rejection',
+  reply: 'reply',
+  lost: 'message lost',
+  onCutLink: 'on a cut link',
+  counted: 'vote counted',
+  preVoteCounted: 'pre-vote counted',
+  needed: 'needed to win',
+  noMajority: 'no majority',
+  noop: 'no-op',
+  configuration: 'config',
+  folded: 'entries left out',
+  destroyed: 'lost for good',
+  safe: 'in every future leader',
+  timer: 'election timer',
+};
+
+export type Words = typeof en;
+
+const zh: Words = {
+  label: '各节点及其日志。按方向键可查看每个条目的完整内容。',
+  comma: '、',
+  stop: '。',
+  term: (term) => `任期 ${term}`,
+  absent: '尚未加入',
+  notShown: (servers) => `未显示：${servers}`,
+  log: '日志',
+  logOf: (key) => `${key} 的日志`,
+  empty: '日志为空',
+  entry: (index) => `条目 ${index}`,
+  endsAt: (index) => `至 ${index}`,
+  snapshot: '快照',
+  applied: '已应用',
+  nothing: '无',
+  appliedBy: (servers, values) => `${servers ? `${servers} ` : '所有节点'}已应用：${values}`,
+  snapshotOf: (servers, index, term, values) =>
+    `${servers} 的快照（至索引 ${index}，任期 ${term}）${values && `：${values}`}`,
+  votedFor: (name) => `投给 ${name}`,
+  timeout: (ms) => `超时 ${ms} ms`,
+  onDisk: (index) => (index > 0 ? `已持久化至 ${index}` : '磁盘上没有条目'),
+  cutFrom: (servers) => `与 ${servers} 断开`,
+  cannotHear: (servers) => `收不到 ${servers} 的消息`,
+  moreNotes: (count) => `（另有 ${count} 条说明）`,
+  held: '暂扣消息',
+  flapping: '时通时断',
+  sets: { all: '投票', old: '旧', new: '新' },
+  needs: (owners, sets) =>
+    `${owners ? `${owners} 的` : ''}多数派需要 ${sets.map(([need, voters]) => `${voters} 中的 ${need} 个`).join('，以及 ')}`,
+  client: (name) => `客户端 ${name}`,
+  moreClients: (count) => `另有 ${count} 个客户端`,
+  inFlight: (kind) => `${kind}（传输中）`,
+  sentTo: (cargo, servers) => `${cargo} 发往 ${servers}`,
+  heartbeat: '心跳',
+  vote: '选票',
+  preVote: '预投票',
+  preVotes: (granted, voters, of) => `${{ all: '', old: '旧配置', new: '新配置' }[of]}预投票 ${granted}/${voters}`,
+  refusal: '拒绝投票',
+  rejection: '拒绝',
+  reply: '响应',
+  lost: '消息丢失',
+  onCutLink: '链路已断开',
+  counted: '已收到的选票',
+  preVoteCounted: '已收到的预投票',
+  needed: '当选所需票数',
+  noMajority: '不足多数派',
+  noop: 'no-op',
+  configuration: '配置',
+  folded: '省略的条目',
+  destroyed: '永久丢失',
+  safe: '之后的 Leader 都有',
+  timer: '选举定时器',
+};
+
+export const wordsOf = (t: CoreStrings): Words => ({ en, zh })[languageIn(t.tag)];
+
+export const listOf = (ids: readonly number[], t: CoreStrings): string =>
+  ids.map((id) => t.serverName(id)).join(wordsOf(t).comma);
+
+/** Text from a right-to-left letter up to the next sign of a command: `=`, `+=`, or the `:` and `⇒` of a compare-and-set. */
+const BEFORE_SIGN = new RegExp(`${RIGHT_TO_LEFT.source}.*?(?= ?\\+?=|: | ⇒)`, 'g');
+const LEFT_TO_RIGHT_MARK = '\u200E';
+
+/** Keeps a command in the order in which it was typed. After a Hebrew or Arabic key, `= -20` would be shown as `20- =`. */
+export const inTypedOrder = (text: string): string => text.replace(BEFORE_SIGN, `$&${LEFT_TO_RIGHT_MARK}`);

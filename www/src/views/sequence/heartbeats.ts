@@ -1,0 +1,50 @@
+// Decides which messages a sequence diagram shows.
+
+import type { GivenLogs } from '../../scenario/given-logs.js';
+import { type Highlight, hasMessage } from '../../scenario/presentation/highlight.js';
+import { hasCommitted } from './labels.js';
+import type { Message } from './trace.js';
+
+const isHeartbeat = ({ data }: Message): boolean => data.kind === 'AppendEntries' && data.entries === 0;
+
+/** A reply whose request is unknown counts as that of a heartbeat. */
+const isRoutine = (message: Message): boolean =>
+  isHeartbeat(message) ||
+  (message.data.kind === 'AppendEntriesReply' && (!message.request || isHeartbeat(message.request)));
+
+export const isNamed = ({ data }: Message, highlight: Highlight): boolean =>
+  hasMessage(highlight, data.kind, data.from, data.to);
+
+/** What a caption points at: the named messages that are in flight, or else those that were sent last. */
+export function pointedAt(messages: Message[], step: number, highlight: Highlight): Message[] {
+  const named = messages.filter((message) => message.sent.step <= step && isNamed(message, highlight));
+  const inFlight = named.filter(({ ended }) => !ended || ended.step > step);
+  const found = inFlight.length > 0 ? inFlight : named;
+  const work = found.filter((message) => !isRoutine(message));
+  if (inFlight.length > 0) return work.length > 0 ? work : found;
+  return named.filter(({ sent }) => sent.timeMs === named.at(-1)?.sent.timeMs);
+}
+
+/** All but the heartbeats and their replies that change nothing and are not among `pointed`. */
+export function shownMessages(messages: Message[], pointed: Set<Message>, given: GivenLogs | undefined): Set<Message> {
+  const shown = new Set<Message>();
+  for (const message of messages) {
+    const { isPicked, confirmsRead, data, request } = message;
+    const matters = isPicked || confirmsRead || data.success === false || changesReceiver(message, given);
+    if (isRoutine(message) && !matters && !pointed.has(message)) continue;
+    shown.add(message);
+    if (request) shown.add(request);
+  }
+  // One arrow of a broadcast would suggest that the other servers were sent nothing.
+  const broadcastOf = ({ data, sent }: Message) => `${data.from} ${sent.step} ${data.index}`;
+  const broadcasts = new Set([...shown].filter(isHeartbeat).map(broadcastOf));
+  for (const message of messages) if (isHeartbeat(message) && broadcasts.has(broadcastOf(message))) shown.add(message);
+  return shown;
+}
+
+function changesReceiver({ receiver }: Message, given: GivenLogs | undefined): boolean {
+  if (!receiver) return false;
+  const [before, after] = receiver;
+  const keys = ['look', 'term', 'leader', 'lastIndex'] as const;
+  return keys.some((key) => before[key] !== after[key]) || hasCommitted(before, after, given);
+}

@@ -1,0 +1,118 @@
+// The texts of arrows and notes.
+
+import type { EventView, LogEntryView } from '../../analysis/index.js';
+import type { MessageData } from '../../engine/catalog/types.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { namesIn } from '../../i18n/named.js';
+import { type GivenLogs, isGivenEntry, isInventedCommit } from '../../scenario/given-logs.js';
+import { entryText, outcomeText, requestText } from '../../ui/request-text.js';
+import type { ClientItem, Link, Message, Server } from './trace.js';
+import { wordsOf } from './words.js';
+
+/** Of an AppendEntries with more entries, the label counts the rest. */
+const MAX_ENTRIES = 8;
+/** The engine's fields that only match a reply with its request. */
+const INTERNAL = ['type', 'round', 'upto'];
+/** The engine's flags for extensions of Raft, which are shown only if they are set. */
+const FLAGS = ['preVote', 'leadershipTransfer'];
+
+/** A message's arguments, such as `term=2`. The fields of another implementation are shown as they were recorded. */
+export function argumentsOf({ data, rpc }: Message, t: CoreStrings, given: GivenLogs | undefined): string[] {
+  const words = wordsOf(t);
+  const isOwn = 'type' in rpc;
+  const fields = Object.entries(Object.keys(rpc).length > 0 ? rpc : summaryOf(data));
+  return fields.flatMap(([name, value]) => {
+    if (value === undefined) return [];
+    if (name === 'entries' && Array.isArray(value)) return `entries=[${entriesText(value, t, given)}]`;
+    if (!isOwn) return `${name}=${textOf(value)}`;
+    if (value === null || INTERNAL.includes(name) || (FLAGS.includes(name) && !value)) return [];
+    if (name === 'leaderCommit' && isInventedCommit(given, value)) return [];
+    if (name === 'leaderId' || name === 'candidateId') return `${name}=${t.serverName(value)}`;
+    if (name === 'data') return `data=[${words.bytes(value.length)}]`;
+    if (name === 'configuration') return `voters=[${value.voters.map((id: number) => t.serverName(id)).join(' ')}]`;
+    return `${name}=${textOf(value)}`;
+  });
+}
+
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
+
+/** What every recorded message has, under the names of the RPC's fields. */
+function summaryOf({ kind, term, index, entries, success }: MessageData): object {
+  if (kind === 'AppendEntries') return { term, prevLogIndex: index, 'len(entries)': entries };
+  if (kind === 'RequestVote' || kind === 'PreVote') return { term, lastLogIndex: index };
+  if (kind === 'InstallSnapshot') return { term, lastIncludedIndex: index };
+  return { term, [kind.endsWith('VoteReply') ? 'voteGranted' : 'success']: success ?? undefined };
+}
+
+function entriesText(entries: LogEntryView[], t: CoreStrings, given: GivenLogs | undefined): string {
+  const texts = entries.slice(0, MAX_ENTRIES).map((entry) => {
+    const term = t.termShort(entry.term);
+    if (isGivenEntry(given, entry)) return term;
+    if (entry.kind === 'configuration') return `${term} {${namesIn(entry.text, t)}}`;
+    const isLabel = entry.text.endsWith('=') && t.isLabel(entry.text.slice(0, -1), '');
+    return `${term} ${isLabel ? entry.text.slice(0, -1) : entry.text}`;
+  });
+  const rest = entries.length - MAX_ENTRIES;
+  return [...texts, ...(rest > 0 ? [wordsOf(t).more(rest)] : [])].join(', ');
+}
+
+/** The label of a client's request or of its response. It wraps, so no value is shortened. */
+export function clientText(item: ClientItem, t: CoreStrings): string {
+  const { operation, server } = item;
+  const { key, value, outcome } = operation;
+  const words = wordsOf(t);
+  if (item.kind === 'request') return requestText(operation, t.isLabel(key, value), Infinity);
+  if (item.redirect) return words.redirect(t.serverName(item.redirect));
+  if (outcome === null || outcome === 'unknown') return words.noReply;
+  const read = value === null ? words.unset(key) : entryText(key, value, false, Infinity);
+  const text = outcomeText({ operation, server, stale: Boolean(item.isStale) }, read, t);
+  return outcome === 'fail' && item.isNotLeader ? words.about(text, words.notLeader) : text;
+}
+
+export const stateText = ({ look, term, isLearner }: Server, t: CoreStrings): string =>
+  wordsOf(t).list([
+    isLearner ? t.cluster.learner : t.role[look],
+    ...(look === 'crashed' ? [] : [wordsOf(t).term(term)]),
+  ]);
+
+/** What happened to a server in one step. It is empty if that is nothing to show. */
+export function changeText(
+  { before, after, events }: { before: Server; after: Server; events: EventView[] },
+  t: CoreStrings,
+  given: GivenLogs | undefined,
+): string {
+  const words = wordsOf(t);
+  const isNewRole = after.look !== before.look || after.isLearner !== before.isLearner;
+  if (isNewRole && after.look === 'crashed') return words.crashes;
+  if (isNewRole && after.look === 'paused') return t.role.paused;
+  const hasTimedOut = events.some(({ kind }) => kind === 'electionTimeout');
+  const isNewTerm = after.term !== before.term;
+  const parts = [
+    before.look === 'crashed' && isNewRole && words.restarts,
+    before.look === 'paused' && isNewRole && words.resumes,
+    hasTimedOut && words.timeout,
+    isNewRole || (isNewTerm && after.look !== 'follower') ? stateText(after, t) : isNewTerm && words.term(after.term),
+    ...events.map(({ kind, data }) => kind === 'entriesTruncated' && words.truncates(data.first, data.last)),
+    after.lastIncludedIndex > before.lastIncludedIndex && words.snapshot(after.lastIncludedIndex),
+    hasCommitted(before, after, given) && `commitIndex = ${after.commitIndex}`,
+  ];
+  return words.list(parts.filter((part) => part !== false));
+}
+
+export const hasCommitted = (before: Server, after: Server, given: GivenLogs | undefined): boolean =>
+  after.commitIndex > before.commitIndex && !isInventedCommit(given, after.commitIndex);
+
+/** The groups of a partition, or else the links that are cut. */
+export function networkText(cuts: Link[], servers: number[], t: CoreStrings): string {
+  const words = wordsOf(t);
+  if (cuts.length === 0) return words.healed;
+  const isCut = (a: number, b: number) => cuts.some(([from, to]) => from === a && to === b);
+  const reached = servers.map((from) => servers.filter((to) => !isCut(from, to)));
+  const groups = [...new Map(reached.map((group) => [String(group), group])).values()];
+  if (groups.flat().length === servers.length)
+    return words.partition(groups.map((group) => group.map((id) => t.serverName(id)).join(' ')).join(' | '));
+  const links = cuts
+    .filter(([from, to]) => from < to || !isCut(to, from))
+    .map(([from, to]) => `${t.serverName(from)} ${isCut(to, from) ? '↔' : '→'} ${t.serverName(to)}`);
+  return words.cut(words.list(links));
+}

@@ -1,0 +1,172 @@
+// Turns the trace of a run into the rows of a sequence diagram.
+
+import type { Run } from '../../engine/run.js';
+import type { CoreStrings } from '../../i18n/index.js';
+import { displayOf } from '../../scenario/presentation/display.js';
+import { captionHighlights, type Highlight } from '../../scenario/presentation/highlight.js';
+import { type Moment, type Position, type Story, startOf } from '../../scenario/presentation/story.js';
+import { addMessage, addNote, withoutRepeats } from './grouping.js';
+import { isNamed, pointedAt, shownMessages } from './heartbeats.js';
+import { argumentsOf, changeText, clientText, networkText, stateText } from './labels.js';
+import type { Arrow, MessageRow, Row, Sequence } from './sequence.js';
+import { type ClientItem, type Item, type Message, Trace } from './trace.js';
+import { wordsOf } from './words.js';
+
+export interface Context {
+  run: Run;
+  story: Story | null;
+  /** What is highlighted now. */
+  highlight: Highlight;
+  t: CoreStrings;
+}
+
+/** A message is delayed if it takes this much longer than is usual in the run. */
+const DELAY = { factor: 3, ms: 20 };
+
+/** An unread trace that begins at the story's start, and never before the end of an invented history. */
+export function traceOf({ run, story }: Pick<Context, 'run' | 'story'>): Trace {
+  const { historyLines = 0 } = displayOf(run);
+  const { headStep } = run.frame().header;
+  let step = story ? startOf(story).step : 0;
+  while (step < headStep && run.at(step).linesCarriedOut() < historyLines) step++;
+  return new Trace(run, step);
+}
+
+/** The diagram of what `trace` has read, with these captions. */
+export function sequenceOf(trace: Trace, captions: readonly Moment[], context: Context): Sequence {
+  const { run, story, t } = context;
+  const messages = trace.items.flatMap((item) => (item.kind === 'sent' ? item.message : []));
+  const pointed = pointedMessages(messages, trace.step, context);
+  const known = new Set(trace.items.flatMap((item) => ('message' in item ? item.message : [])));
+  const chosen = displayOf(run).sequenceMessages;
+  const shown = chosen
+    ? new Set([...known].filter(({ id }) => chosen.includes(id)))
+    : shownMessages([...known], pointed, story?.given);
+  const isDelayed = delayTest(messages, trace.items.at(-1)?.timeMs ?? 0);
+  const sent = new Set(messages);
+  const rows = firstRows(trace, t);
+
+  const addRpc = (message: Message, { step, timeMs }: Position, fate: Arrow['fate']) => {
+    const { kind, from, to, success } = message.data;
+    const endStep = message.ended?.step ?? Number.POSITIVE_INFINITY;
+    addMessage(rows, {
+      ...messageRow({ step, timeMs }, kind, { from, to, fate, endStep }, kind.endsWith('Reply')),
+      arguments: argumentsOf(message, t, story?.given),
+      isCopy: Boolean(message.isCopy),
+      tone: pointed.has(message) ? 'highlighted' : success === false ? 'refusal' : 'plain',
+    });
+  };
+  const add = (item: Item) => {
+    const at = { step: item.step, timeMs: item.timeMs };
+    if ('message' in item) {
+      const { message } = item;
+      if (!shown.has(message)) return;
+      if (item.kind === 'sent') addRpc(message, at, fateOf(message, isDelayed(message)));
+      else if (!message.isLost && (sent.has(message) ? isDelayed(message) : !isInvented(message, context)))
+        addRpc(message, at, 'late');
+    } else if (item.kind === 'server') {
+      const text = changeText(item, t, story?.given);
+      const { id, look } = item.after;
+      const isNewRole = look !== item.before.look || item.events.some(({ kind }) => kind === 'electionTimeout');
+      const note = { ...at, kind: 'note' as const, text, actors: [id], look: isNewRole ? look : undefined };
+      if (text && trace.members.has(id)) addNote(rows, note, isNewRole && !item.isOnArrival);
+    } else if (item.kind === 'network')
+      rows.push({ ...at, kind: 'network', text: networkText(item.cuts, item.servers, t) });
+    else rows.push(clientRow(item, t));
+  };
+
+  const waiting = captions.filter(({ step }) => step >= trace.first.step && step <= trace.step);
+  const addCaptionsBefore = (limit: number) => {
+    while (waiting[0] && waiting[0].step < limit) {
+      const { step, timeMs, text } = waiting.shift() as Moment;
+      rows.push({ kind: 'caption', step, timeMs, text: t.words(text) });
+    }
+  };
+  for (const item of trace.items) {
+    addCaptionsBefore(item.step);
+    add(item);
+  }
+  addCaptionsBefore(Number.POSITIVE_INFINITY);
+  return { columns: columnsOf(trace, rows, t), rows: withoutRepeats(rows) };
+}
+
+const isInvented = ({ sent }: Message, { story }: Context): boolean => sent.timeMs <= (story?.given?.timeMs ?? -1);
+
+function fateOf({ ended, isLost }: Message, isDelayed: boolean): Arrow['fate'] {
+  if (isLost) return 'lost';
+  if (isDelayed) return 'delayed';
+  return ended ? 'arrived' : 'inFlight';
+}
+
+function delayTest(messages: Message[], nowMs: number): (message: Message) => boolean {
+  const flightOf = ({ sent, ended }: Message) => (ended?.timeMs ?? nowMs) - sent.timeMs;
+  const flights = messages.filter(({ ended }) => ended).map(flightOf);
+  const usual = flights.sort((a, b) => a - b)[flights.length >> 1] ?? Number.POSITIVE_INFINITY;
+  return (message) => Boolean(message.isOvertaken) || flightOf(message) > DELAY.factor * usual + DELAY.ms;
+}
+
+/** A caption points at the messages of its moment. The attribute `highlight` and the prose point at all that they name. */
+function pointedMessages(messages: Message[], lastStep: number, { run, story, highlight }: Context): Set<Message> {
+  const written = captionHighlights(displayOf(run));
+  const moments = (story?.moments ?? []).map(({ step, number, highlight: own = [] }) => ({
+    step,
+    targets: written[number - 1] ?? own,
+  }));
+  const ofCaptions = new Set(moments.flatMap(({ targets }) => targets.map((target) => JSON.stringify(target))));
+  const others = highlight.filter((target) => !ofCaptions.has(JSON.stringify(target)));
+  return new Set([
+    ...moments.flatMap(({ step, targets }) => (step <= lastStep ? pointedAt(messages, step, targets) : [])),
+    ...messages.filter((message) => isNamed(message, others)),
+  ]);
+}
+
+/** The roles and the cut links that the diagram starts from, unless it starts with a new cluster. */
+function firstRows({ first }: Trace, t: CoreStrings): Row[] {
+  const at = { step: first.step, timeMs: 0 };
+  const servers = first.servers.filter(({ isSpare }) => !isSpare);
+  const rows: Row[] = [];
+  if (servers.some(({ term, look }) => term > 0 || look !== 'follower'))
+    for (const server of servers)
+      addNote(rows, { ...at, kind: 'note', text: stateText(server, t), actors: [server.id], look: server.look }, false);
+  const ids = servers.map(({ id }) => id);
+  if (first.cuts.length > 0) rows.push({ ...at, kind: 'network', text: networkText(first.cuts, ids, t) });
+  return rows;
+}
+
+const messageRow = (at: Position, name: string, arrow: Arrow, isReply: boolean): MessageRow => ({
+  ...at,
+  kind: 'message',
+  name,
+  arguments: [],
+  arrows: [arrow],
+  isReply,
+  isCopy: false,
+  tone: 'plain',
+  count: 1,
+});
+
+/** A request that reaches no server, and one that gets no reply, are notes on the client. */
+function clientRow(item: ClientItem, t: CoreStrings): Row {
+  const { step, timeMs, operation, server } = item;
+  const { client, outcome } = operation;
+  const isReply = item.kind === 'response';
+  const text = clientText(item, t);
+  if (server === null || (isReply && !item.redirect && outcome === 'unknown'))
+    return { step, timeMs, kind: 'note', text, actors: [client] };
+  const ends = isReply ? { from: server, to: client } : { from: client, to: server };
+  const row = messageRow({ step, timeMs }, text, { ...ends, fate: 'arrived', endStep: step }, isReply);
+  return isReply && (outcome !== 'ok' || item.isStale) ? { ...row, tone: 'refusal' } : row;
+}
+
+/** The clients in the order of their first rows, and then the servers. */
+function columnsOf({ members, first }: Trace, rows: Row[], t: CoreStrings): Sequence['columns'] {
+  const actors = rows.flatMap((row) =>
+    row.kind === 'message' ? row.arrows.flatMap(({ from, to }) => [from, to]) : row.kind === 'note' ? row.actors : [],
+  );
+  const clients = [...new Set(actors.filter((actor) => typeof actor === 'string'))];
+  const servers = first.servers.filter(({ id }) => members.has(id) || actors.includes(id));
+  return [
+    ...clients.map((name) => ({ actor: name, name: wordsOf(t).client(name) })),
+    ...servers.map(({ id, look }) => ({ actor: id, name: t.serverName(id), look })),
+  ];
+}

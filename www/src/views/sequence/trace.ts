@@ -1,0 +1,280 @@
+// Reads what happens in a run, step by step. It compares the states of consecutive steps, so it needs no complete list of events.
+
+import { isStaleRead, recentOperations } from '../../analysis/clients/requests.js';
+import { configurationIndexes } from '../../analysis/cluster/configurations.js';
+import { readMembership } from '../../analysis/cluster/membership.js';
+import { type Appearance, appearance, type EventView, isSpare, type OperationView } from '../../analysis/index.js';
+import type { MessageData } from '../../engine/catalog/types.js';
+import type { Run, RunState } from '../../engine/run.js';
+import type { Position } from '../../scenario/presentation/story.js';
+
+export interface Server {
+  id: number;
+  look: Appearance;
+  term: number;
+  leader: number;
+  commitIndex: number;
+  lastIndex: number;
+  lastIncludedIndex: number;
+  isSpare: boolean;
+  /** It is a learner, and has no other role. */
+  isLearner: boolean;
+}
+
+export interface Message {
+  id: number;
+  data: MessageData;
+  /** Empty if the run did not record it. */
+  rpc: object;
+  sent: Position;
+  /** Undefined while it is in flight. */
+  ended?: Position;
+  isLost?: boolean;
+  /** The network made it by duplicating another message. */
+  isCopy?: boolean;
+  /** The author or the user dropped, held or waited for it. */
+  isPicked?: boolean;
+  /** A message that was sent later on the same link arrived first. */
+  isOvertaken?: boolean;
+  /** The receiver's state before and after the step in which it handled the message. */
+  receiver?: [Server, Server];
+  confirmsRead?: boolean;
+  /** For an AppendEntriesReply, the request that it answers. */
+  request?: Message | undefined;
+}
+
+export type Link = [from: number, to: number];
+
+export type Item = Position &
+  (
+    | { kind: 'sent' | 'ended'; message: Message }
+    | { kind: 'server'; before: Server; after: Server; events: EventView[]; isOnArrival: boolean }
+    | { kind: 'network'; cuts: Link[]; servers: number[] }
+    | { kind: 'request'; operation: OperationView; server: number | null }
+    | {
+        kind: 'response';
+        operation: OperationView;
+        server: number | null;
+        redirect?: number;
+        isNotLeader?: boolean;
+        isStale?: boolean;
+      }
+  );
+
+export type ClientItem = Extract<Item, { operation: unknown }>;
+
+const ALL = 1_000_000;
+
+export class Trace {
+  readonly items: Item[] = [];
+  /** The servers and the cut links at the first step. */
+  readonly first: { step: number; servers: Server[]; cuts: Link[] };
+  /** The servers that were members at any step so far. */
+  readonly members = new Set<number>();
+  readonly #run: Run;
+  readonly #inFlight = new Map<number, Message>();
+  /** By link: the AppendEntries that have arrived and have no reply yet. */
+  readonly #unanswered = new Map<string, Message[]>();
+  /** By the id of the event of its arrival. */
+  readonly #arrived = new Map<number, Message>();
+  /** The operations without an outcome, and the server that each was last sent to. */
+  readonly #pending = new Map<number, { server: number | null; hasArrived: boolean }>();
+  /** The indexes of the configuration entries, up to the step that is read last. */
+  #changeIndexes: number[];
+  #step: number;
+  #servers: Server[];
+  #cuts: Link[];
+  #events: number;
+  #lines: number;
+  #operations: number;
+
+  /** It begins with the state after `step`. */
+  constructor(run: Run, step: number) {
+    const state = run.at(step);
+    const { events, clients } = state.frame().header;
+    this.#run = run;
+    this.#step = step;
+    this.#events = events;
+    this.#lines = state.linesCarriedOut();
+    this.#operations = clients;
+    this.#changeIndexes = configurationIndexes(state);
+    this.#servers = this.#serversOf(state);
+    this.#cuts = cutsOf(state, this.#servers);
+    this.first = { step, servers: this.#servers, cuts: this.#cuts };
+    for (const { id, data, rpc, sentMs } of state.messages()) {
+      const isCopy = state.lastEvents({ message: id, kinds: ['duplicated'] }).some(({ message }) => message === id);
+      this.#inFlight.set(id, { id, data, rpc, isCopy, sent: { step, timeMs: sentMs } });
+    }
+    for (const { id, outcome, server } of state.history({ limit: ALL }))
+      if (outcome === null) this.#pending.set(id, { server, hasArrived: true });
+  }
+
+  /** The last step that has been read. */
+  get step(): number {
+    return this.#step;
+  }
+
+  readTo(step: number): this {
+    if (this.#step < step) this.#changeIndexes = configurationIndexes(this.#run.at(step));
+    while (this.#step < step) this.#read(this.#run.at(++this.#step));
+    return this;
+  }
+
+  #read(state: RunState): void {
+    const { step, timeMs, events: count } = state.frame().header;
+    const events = state.events({ since: this.#events, limit: ALL });
+    // The last step of a run is read at the run's end, which may be later.
+    const at = { step, timeMs: events[0]?.timeMs ?? timeMs };
+    const servers = this.#serversOf(state);
+    const { sent, ended } = this.#readMessages(state, events, at);
+    const { requests, responses } = this.#readClients(state, events, at);
+    const cuts = cutsOf(state, servers);
+
+    for (const message of ended) if (!message.isLost) this.#arrive(message, servers, events);
+    for (const message of sent) if (message.data.kind === 'AppendEntriesReply') this.#pair(message);
+    this.items.push(...ended.map((message) => ({ ...at, kind: 'ended' as const, message })), ...requests);
+    if (String(cuts) !== String(this.#cuts))
+      this.items.push({ ...at, kind: 'network', cuts, servers: servers.flatMap((one) => (one.isSpare ? [] : one.id)) });
+    for (const [i, after] of servers.entries()) {
+      const before = this.#servers[i] as Server;
+      const own = events.filter(({ server, kind }) => server === after.id && NOTED.includes(kind));
+      const isOnArrival = ended.some(({ data, isLost }) => !isLost && data.to === after.id);
+      if (own.length === 0 && !differs(before, after)) continue;
+      // Another implementation may change its state some steps after a message has arrived.
+      const [handled] = events.flatMap(
+        ({ server, cause }) => (server === after.id && this.#arrived.get(cause ?? -1)) || [],
+      );
+      if (handled) handled.receiver = [before, after];
+      this.items.push({
+        ...at,
+        kind: 'server',
+        before,
+        after,
+        events: own,
+        isOnArrival: isOnArrival || Boolean(handled),
+      });
+    }
+    this.items.push(...sent.map((message) => ({ ...at, kind: 'sent' as const, message })), ...responses);
+    this.#events = count;
+    this.#servers = servers;
+    this.#cuts = cuts;
+  }
+
+  #serversOf(state: RunState): Server[] {
+    const membership = readMembership(state, this.#changeIndexes);
+    return state.frame().servers.map((server) => {
+      const { id, term, leader, commitIndex, lastIndex, lastIncludedIndex } = server;
+      if (!isSpare(server)) this.members.add(id);
+      const look = appearance(server);
+      const isLearner = look === 'follower' && membership.servers[id - 1]?.member === 'learner';
+      return { id, look, term, leader, commitIndex, lastIndex, lastIncludedIndex, isSpare: isSpare(server), isLearner };
+    });
+  }
+
+  #readMessages(state: RunState, events: EventView[], at: Position): Record<'sent' | 'ended', Message[]> {
+    const now = new Map(state.messages().map((message) => [message.id, message]));
+    const fresh = new Map<number, Message>();
+    // A message that ends in the step in which it is sent is known only from its events.
+    for (const { kind, message: id, data } of events)
+      if ((kind === 'sent' || kind === 'lost') && id !== null && !this.#inFlight.has(id))
+        fresh.set(id, { id, data, rpc: {}, sent: at });
+    for (const [id, { data, rpc }] of now) if (!this.#inFlight.has(id)) fresh.set(id, { id, data, rpc, sent: at });
+    for (const [id, message] of fresh) {
+      message.isCopy = events.some((event) => event.kind === 'duplicated' && event.message === id);
+      this.#inFlight.set(id, message);
+    }
+    // `wait for heartbeat` and its like stop at the time when their messages are halfway.
+    const lines = state.linesCarriedOut();
+    const stops = state.experiment.script?.slice(this.#lines, lines).filter((line) => !line.do && !line.caption) ?? [];
+    this.#lines = lines;
+
+    const ended: Message[] = [];
+    for (const [id, message] of this.#inFlight) {
+      const { held, arrivesMs } = now.get(id) ?? {};
+      const halfwayMs = (message.sent.timeMs + (arrivesMs ?? Number.NaN)) / 2;
+      if (held || stops.some(({ atMs }) => Math.abs(halfwayMs - (atMs ?? -1)) < 0.01)) message.isPicked = true;
+      if (now.has(id)) continue;
+      const loss = events.find((event) => event.kind === 'lost' && event.message === id);
+      if (loss?.kind === 'lost' && loss.data.reason === 'dropped') message.isPicked = true;
+      ended.push(Object.assign(message, { ended: at, isLost: loss !== undefined }));
+      this.#inFlight.delete(id);
+    }
+    return { sent: [...fresh.values()], ended };
+  }
+
+  #arrive(message: Message, servers: Server[], events: EventView[]): void {
+    const { kind, from, to } = message.data;
+    message.receiver = [this.#servers[to - 1] as Server, servers[to - 1] as Server];
+    const arrival = events.find(({ kind, data }) => kind === 'delivered' && data.from === from && data.to === to);
+    if (arrival) this.#arrived.set(arrival.id, message);
+    message.confirmsRead = events.some((event) => event.kind === 'readsConfirmed' && event.server === to);
+    for (const other of this.#inFlight.values())
+      if (other.data.from === from && other.data.to === to && other.sent.timeMs < message.sent.timeMs)
+        other.isOvertaken = true;
+    const link = `${from}>${to}`;
+    if (kind === 'AppendEntries') this.#unanswered.set(link, [...(this.#unanswered.get(link) ?? []), message]);
+  }
+
+  /** A follower with a slow disk replies some steps after the request has arrived. */
+  #pair(reply: Message): void {
+    const { from, to, index, success } = reply.data;
+    const waiting = this.#unanswered.get(`${to}>${from}`) ?? [];
+    const at = success ? waiting.findLastIndex(({ data }) => data.index + data.entries === index) : -1;
+    [reply.request] = waiting.splice(at, 1);
+  }
+
+  #readClients(state: RunState, events: EventView[], at: Position): Record<'requests' | 'responses', Item[]> {
+    const requests: Item[] = [];
+    const responses: Item[] = [];
+    const { clients } = state.frame().header;
+    const ids = [...this.#pending.keys()];
+    while (this.#operations < clients) ids.push(this.#operations++);
+    for (const operation of ids.flatMap((since) => state.history({ since, limit: 1 }))) {
+      const own = events.filter(({ data }) => data && 'operation' in data && data.operation === operation.id);
+      const known = this.#pending.get(operation.id);
+      const last = known ?? { server: null, hasArrived: false };
+      const asked = own.find(({ kind }) => kind === 'asked');
+      // An operation that its server refuses at once does not name that server, but the action does.
+      const call = own.find(({ kind }) => kind === 'called');
+      const action = events.find(({ id, kind }) => kind === 'acted' && id === call?.cause);
+      const server = asked?.server ?? (known ? null : (operation.server ?? action?.server ?? null));
+      if (server !== null && (server !== last.server || last.hasArrived))
+        requests.push({ ...at, kind: 'request', operation, server });
+      Object.assign(last, server !== null && { server, hasArrived: asked !== undefined });
+      this.#pending.set(operation.id, last);
+      for (const { kind, data } of own)
+        if (kind === 'redirected')
+          responses.push({ ...at, kind: 'response', operation, server: last.server, redirect: data.to });
+      if (operation.outcome === null) continue;
+      if (last.server === null) requests.push({ ...at, kind: 'request', operation, server: operation.server });
+      const isNotLeader = events.some(({ kind, data }) => kind === 'refused' && data.reason.type === 'notLeader');
+      const isStale = operation.kind === 'get' && isStaleRead(operation, recentOperations(state), state.violations());
+      responses.push({
+        ...at,
+        kind: 'response',
+        operation,
+        server: operation.server ?? last.server,
+        isNotLeader,
+        isStale,
+      });
+      this.#pending.delete(operation.id);
+    }
+    return { requests, responses };
+  }
+}
+
+/** The events that a note tells, and that the state does not show. */
+const NOTED: readonly EventView['kind'][] = ['electionTimeout', 'entriesTruncated'];
+
+const differs = (a: Server, b: Server): boolean =>
+  a.look !== b.look ||
+  a.isLearner !== b.isLearner ||
+  a.term !== b.term ||
+  a.commitIndex !== b.commitIndex ||
+  a.lastIncludedIndex !== b.lastIncludedIndex;
+
+function cutsOf(state: RunState, servers: Server[]): Link[] {
+  const frame = state.frame();
+  const ids = servers.flatMap((server) => (server.isSpare ? [] : server.id));
+  return ids.flatMap((from) => ids.filter((to) => to !== from && frame.cut(from, to)).map((to): Link => [from, to]));
+}
