@@ -8,8 +8,8 @@ import { visit } from './support/browser.js';
 import { Project } from './support/project.js';
 
 const SCRIPT = `#!/usr/bin/env node
-import { draw, open } from '../raft-playground/bin/go-test/draw.mjs';
-import { RULES } from '../raft-playground/bin/go-test/rules.mjs';
+import { draw, open } from '../raft-playground/course/go-test/cli/draw.mjs';
+import { RULES } from '../raft-playground/course/go-test/cli/rules.mjs';
 const run = { test: 'TestAgree', seed: 7, traceFile: 'trace.jsonl' };
 const place = { server: 1, function: 'AppendEntries', sourceFile: 'raft.go', line: 77 };
 const finding = { kind: 'entry-removed', message: 'S1 removed <img>.', ...place, ...RULES['committed-entry-removed'] };
