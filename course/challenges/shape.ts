@@ -1,7 +1,7 @@
 // Checks the fields of a challenge. Conditions, actions and scenarios are checked by the engine, in `read.ts`.
 
+import { rule } from '../../www/src/engine/argument-checks.js';
 import * as is from '../../www/src/engine/arguments.js';
-import { rule } from '../../www/src/engine/shapes.js';
 import type { Bilingual } from '../../www/src/scenario/lessons/lesson.js';
 import { MOVE_TYPES } from './patterns.js';
 import { type Challenge, LEVELS, type Move } from './types.js';

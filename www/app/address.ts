@@ -1,5 +1,5 @@
 import type { Source } from '../src/store/sources/source.js';
-import { findTab, type Layout, layoutOf, TABS, type Tab } from '../src/store/tabs.js';
+import { findTab, layoutOf, TABS, type Tab, type TabSet } from '../src/store/tabs.js';
 
 /** What the part of an address after `#` names. */
 export interface Address {
@@ -36,7 +36,7 @@ const NAMES_A_RUN = /^(v\d+:|scenario=|servers=)/;
 /** Reads `sandbox`, `sandbox/algorithm`, `lab`, `lab/metrics`, a run, or a run followed by `&` and one of those. `null`: it names nothing. */
 export function parseAddress(hash: string): Address | null {
   const [, run = hash, layout, name] = /^(?:(.*)&)?(sandbox|lab)(?:\/(\w+))?$/.exec(hash) ?? [];
-  const tab = layout ? (name ? findTab(name) : TABS[layout as Layout][0]) : null;
+  const tab = layout ? (name ? findTab(name) : TABS[layout as TabSet][0]) : null;
   const named = layout && run === hash ? '' : run;
   return tab === undefined || (named !== '' && !NAMES_A_RUN.test(named)) ? null : { run: named, tab };
 }

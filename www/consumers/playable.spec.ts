@@ -57,7 +57,7 @@ test('on a phone, a reader stops a baked cluster and starts it again', { tags: '
 
   const other = await visit(`${url}other.html`);
   await showFigures(other.page);
-  await expect.poll(() => other.page.evaluate(requested)).not.toMatch(/\.wasm|playable|workbench/);
+  await expect.poll(() => other.page.evaluate(requested)).not.toMatch(/\.wasm|playable|liveStore/);
 });
 
 test('on a phone, a reader adds a server to a baked cluster, removes the leader and writes', {

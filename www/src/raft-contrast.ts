@@ -1,6 +1,6 @@
 import { languageOf, normalizeChange } from './element/attributes.js';
-import { Controller } from './element/controller.js';
 import { dispatch } from './element/dispatch.js';
+import { ElementLifecycle } from './element/lifecycle.js';
 import { showLoadFailure } from './element/load-failure.js';
 import { defineLang } from './element/properties.js';
 import { json } from './engine/arguments.js';
@@ -66,7 +66,7 @@ const LESSON: FigureOptions = {
 export class RaftContrast extends Base {
   static readonly observedAttributes = OBSERVED_ATTRIBUTES;
 
-  readonly #controller: Controller = new Controller(this, {
+  readonly #controller: ElementLifecycle = new ElementLifecycle(this, {
     code: () => import('./sandbox/layout/contrast.js'),
     poster: () => {
       const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });

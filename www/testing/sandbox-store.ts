@@ -2,8 +2,8 @@
 
 import { Cluster, MEMBER } from '../src/engine.js';
 import { en } from '../src/i18n/en/index.js';
-import { type Markup, NO_MARKUP } from '../src/store/host.js';
-import { Workbench } from '../src/store/live/workbench.js';
+import { LiveStore } from '../src/store/live/live-store.js';
+import { type Markup, NO_MARKUP } from '../src/store/page-services.js';
 import { buildSession, type Session } from '../src/store/session/session.js';
 import { restore } from '../src/store/session/session-restore.js';
 import { Store } from '../src/store/store.js';
@@ -15,7 +15,7 @@ const FRAME_MS = 5;
 export function storeWith(run: Cluster | null, markup: Markup = NO_MARKUP): Store {
   const scheduler = { now: () => 0, request: () => 0, cancel() {} };
   const store = new Store(en, { scheduler, markup, notify() {}, announce() {} }, {});
-  store.loader.createWorkbench(Workbench);
+  store.loader.createLiveStore(LiveStore);
   if (run) store.open(run);
   return store;
 }
@@ -34,7 +34,7 @@ export const stepOf = (store: Store): number => runOf(store).frame().header.step
 export function play(store: Store, ms = 1_000): { voters: number[]; learners: number[] } {
   for (let passed = 0; passed < ms; passed += FRAME_MS) {
     runOf(store).advance(FRAME_MS);
-    store.workbench.operate();
+    store.liveStore.operate();
   }
   const { servers } = runOf(store).frame();
   const those = (flag: number) => servers.filter(({ member }) => member & flag).map(({ id }) => id);

@@ -2,26 +2,26 @@
 
 import { signal } from '@preact/signals-core';
 import { html, nothing } from 'lit';
-import { fullFigureLook } from '../../../www/src/sandbox/layout/application.js';
-import { runFrame, viewClasses } from '../../../www/src/figure/layout/figure-frame.js';
-import { PANELS } from '../../../www/src/sandbox/layout/lazy-panels.js';
-import type { FrameProps, Kit, Look } from '../../../www/src/shell/look.js';
-import { Playground, type PlaygroundOptions } from '../../../www/src/figure/layout/playground.js';
-import type { PanelSet } from '../../../www/src/shell/registry.js';
 import type { BaselineRun } from '../../../www/src/engine/baseline-run.js';
 import { can, type Run } from '../../../www/src/engine/run.js';
+import { runFrame, viewClasses } from '../../../www/src/figure/layout/figure-frame.js';
+import { MountedApp, type MountOptions } from '../../../www/src/figure/layout/mounted-app.js';
 import { languageIn, loadStrings, type Strings } from '../../../www/src/i18n/index.js';
-import { COMMAND_EVENT, type Command } from '../../../www/src/store/commands/commands.js';
+import { fullFigureLook } from '../../../www/src/sandbox/layout/application.js';
+import { PANELS } from '../../../www/src/sandbox/layout/lazy-panels.js';
 import { type FigureOptions, viewsIn } from '../../../www/src/scenario/presentation/figure.js';
-import { minimumSize } from '../../../www/src/views/ring/geometry/geometry.js';
-import * as stage from '../../../www/src/views/ring/panel.js';
+import type { FrameProps, LoadedCode, PanelLayout } from '../../../www/src/shell/panel-layout.js';
+import type { PanelSet } from '../../../www/src/shell/registry.js';
+import { COMMAND_EVENT, type Command } from '../../../www/src/store/commands/commands.js';
+import { LiveStore } from '../../../www/src/store/live/live-store.js';
 import type { Source } from '../../../www/src/store/sources/source.js';
 import type { Store } from '../../../www/src/store/store.js';
-import { Workbench } from '../../../www/src/store/live/workbench.js';
 import { noticeContent } from '../../../www/src/ui/notice.js';
 import type { Mount, PanelContext } from '../../../www/src/ui/panel.js';
 import { adopt } from '../../../www/src/ui/sheet.js';
 import { scrollWithinDocument } from '../../../www/src/util/scroll.js';
+import { minimumSize } from '../../../www/src/views/ring/geometry/geometry.js';
+import * as stage from '../../../www/src/views/ring/panel.js';
 import { actions } from './actions.js';
 import { actorOf } from './actor.js';
 import { boardOf } from './board.js';
@@ -36,26 +36,26 @@ import { progress, task, tools } from './task.js';
 
 const shells = new WeakMap<ShadowRoot, ChallengeShell>();
 
-export async function loadKit(language: string): Promise<Kit> {
+export async function loadCode(language: string): Promise<LoadedCode> {
   const t = { ...(await loadStrings(language)), loadTitle: WORDS[languageIn(language)].loadTitle };
-  return { t, Workbench, look: (store, _, root) => (shells.get(root) as ChallengeShell).look(store, store.named(t)) };
+  return { t, LiveStore, look: (store, _, root) => (shells.get(root) as ChallengeShell).look(store, store.named(t)) };
 }
 
-export const createPlayground = (root: ShadowRoot, kit: Kit, options: PlaygroundOptions): Playground =>
-  new ChallengeShell(root, kit, options).playground;
+export const mountApp = (root: ShadowRoot, loadedCode: LoadedCode, options: MountOptions): MountedApp =>
+  new ChallengeShell(root, loadedCode, options).playground;
 
 /** Connects a playground to the session of the challenge that it shows. */
 class ChallengeShell {
-  readonly playground: Playground;
+  readonly playground: MountedApp;
   readonly #root: ShadowRoot;
   /** The sessions, keyed by their initial run. */
   readonly #sessionsByRun = new WeakMap<Run, ChallengeSession>();
   readonly #session = signal<ChallengeSession | null>(null);
 
-  constructor(root: ShadowRoot, kit: Kit, options: PlaygroundOptions) {
+  constructor(root: ShadowRoot, loadedCode: LoadedCode, options: MountOptions) {
     this.#root = root;
     shells.set(root, this);
-    this.playground = new Playground(root, kit, {
+    this.playground = new MountedApp(root, loadedCode, {
       ...options,
       figure: () => figureOptionsFor(this.#session.peek()),
       open: (source) => this.#open(source),
@@ -71,7 +71,7 @@ class ChallengeShell {
     );
   }
 
-  look(store: Store, t: Strings): Look {
+  look(store: Store, t: Strings): PanelLayout {
     const figure = figureOptionsFor(this.#session.peek());
     return {
       ...fullFigureLook(store, figure, t, this.#panels(t)),

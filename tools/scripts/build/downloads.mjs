@@ -51,7 +51,7 @@ const COMMON = anyModule(
   'analysis/cluster/membership',
   'analysis/reach/link-history',
   'analysis/clients/requests',
-  'analysis/stage-facts',
+  'analysis/ring-facts',
   'store/failure',
   'store/sources/lessons',
   'store/sources/download',
@@ -86,7 +86,7 @@ export const SITE_CHUNKS = [
     name: 'element',
     test: anyModule(
       'element/attributes',
-      'element/controller',
+      'element/lifecycle',
       'element/dispatch',
       'element/load-failure',
       'element/properties',
@@ -96,9 +96,9 @@ export const SITE_CHUNKS = [
   // It requests a figure's recorded run while the view is still downloading.
   { name: 'built-in-runs', test: anyModule(BUILT_IN_RUNS) },
   // The shell and the views of every figure.
-  { name: 'playground', test: anyModule('figure/layout/playground', ...RECORDED_FIGURE) },
+  { name: 'playground', test: anyModule('figure/layout/mounted-app', ...RECORDED_FIGURE) },
   // What the engine and the workshop share. A recorded figure needs none of it.
-  { name: 'export', test: anyModule('engine/loading/module', 'engine/shapes', 'engine/formats/export') },
+  { name: 'export', test: anyModule('engine/loading/module', 'engine/argument-checks', 'engine/formats/export') },
   // A figure's words, the engine's sentences and the application's words. A figure begins with the first only.
   { name: 'words', test: anyModule('i18n/en/core') },
   { name: 'catalog', test: anyModule('engine/wording/catalog') },
@@ -144,8 +144,8 @@ export const ALL_PARTS = {
   'application:en': [APPLICATION, ...allWords('en')],
   'application:zh': [APPLICATION, ...allWords('zh')],
   // A figure with `allow`, besides the wasm.
-  play: [PLAYABLE, 'store/playback/moves', 'store/live/workbench'],
-  // For the workbench's rare notices.
+  play: [PLAYABLE, 'store/playback/moves', 'store/live/live-store'],
+  // For the live store's rare notices.
   'on-demand:play': ['i18n/en/index'],
   // An author's buttons, with the parser of the text form.
   buttons: ['store/playback/press-buttons'],

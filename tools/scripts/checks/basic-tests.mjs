@@ -55,7 +55,7 @@ export const BASIC_UNIT_TESTS = [
   'src/store/session/session.test.ts',
   'src/store/sharing/sharing.test.ts',
   'src/store/story/given-logs.test.ts',
-  'src/store/story/story-pictures.test.ts',
+  'src/store/story/visible-state.test.ts',
   'src/store/story/story.test.ts',
   'src/store/runs/undo-stack.test.ts',
   'src/scenario/text-form/advice/advice.test.ts',

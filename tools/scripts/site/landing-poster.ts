@@ -11,7 +11,7 @@ import { span } from '../../../www/src/publish/poster/poster.js';
 import { drawRing } from '../../../www/src/publish/poster/ring/ring.js';
 import { svgOf } from '../../../www/src/publish/poster/svg.js';
 import { withTapTargets } from '../../../www/src/publish/poster/taps.js';
-import type { Scene } from '../../../www/src/publish/poster/view.js';
+import type { PosterMoment } from '../../../www/src/publish/poster/view.js';
 import { recordFigure } from '../../../www/src/publish/record-figure.js';
 import type { FigureOptions } from '../../../www/src/scenario/presentation/figure.js';
 import type { Language } from '../../../www/src/util/language.js';
@@ -24,7 +24,7 @@ export async function landingPoster(language: Language): Promise<string> {
   const figure = figureOf(asElement({ ...FIGURE, show: 'ring caption' })) as FigureOptions;
   const { scenes, captions } = stillOf(runs, figure, '', language);
   const rings = Object.entries(STAGES).map(([name, { width, height }]) => {
-    const ring = drawRing({ ...(scenes[0] as Scene), takesTaps: true, isUntaught: true }, width, height);
+    const ring = drawRing({ ...(scenes[0] as PosterMoment), takesTaps: true, isUntaught: true }, width, height);
     return span(name, withTokens(withTapTargets(svgOf(ring), ring.marks)));
   });
   const hint = span('hint', escaped(moveLabels({ tag: language }).tapServer));

@@ -7,7 +7,7 @@ import { LIGHT } from '../../../www/src/publish/poster/colours.js';
 import { cropped } from '../../../www/src/publish/poster/crop.js';
 import { drawLogs } from '../../../www/src/publish/poster/logs/logs.js';
 import { drawRing } from '../../../www/src/publish/poster/ring/ring.js';
-import type { Scene } from '../../../www/src/publish/poster/view.js';
+import type { PosterMoment } from '../../../www/src/publish/poster/view.js';
 import { recordFigure } from '../../../www/src/publish/record-figure.js';
 import { scenarioJson } from '../../../www/src/store/sources/scenarios.js';
 import type { Mark } from '../../../www/src/ui/graphics/marks.js';
@@ -42,7 +42,7 @@ export async function postPicture(source: string, language: Language, width: num
 /** One view at the first caption of a text, without labels. */
 export async function thumbnail(source: string, view: 'ring' | 'logs'): Promise<Themed> {
   const figure = { attributes: { show: view }, recording: await recordFigure({ source }) };
-  const scene = stillAt(figure, 1, 'en').still.scenes[0] as Scene;
+  const scene = stillAt(figure, 1, 'en').still.scenes[0] as PosterMoment;
   return inBothThemes(view === 'ring' ? bareRing(scene) : bareLogs(scene), 'en');
 }
 
@@ -69,7 +69,7 @@ function aroundServers(block: Block, margin: number): Block {
   return { ...block, height: bottom - top, marks: moved(marks, 0, -top) };
 }
 
-function bareRing(scene: Scene): Block {
+function bareRing(scene: PosterMoment): Block {
   const ring = aroundServers(drawRing({ ...scene, isUntaught: true }, 296, 250), 26);
   const marks = ring.marks.flatMap((mark): Mark | [] => {
     if (mark.kind === 'text') return isServerName(mark) ? { ...mark, size: 16 } : [];
@@ -81,7 +81,7 @@ function bareRing(scene: Scene): Block {
   return padded(cropped({ ...ring, marks }), 8, 0);
 }
 
-function bareLogs(scene: Scene): Block {
+function bareLogs(scene: PosterMoment): Block {
   const whole = drawLogs(scene, 240, true);
   const [first = 0, second = 0] = whole.marks.filter(isServerName).map(yOf);
   const logs = aroundServers(whole, (second - first) / 2);

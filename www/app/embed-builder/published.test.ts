@@ -45,7 +45,7 @@ class User {
   }
 
   get #branches() {
-    return this.store.workbench.branches.list(runOf(this.store));
+    return this.store.liveStore.branches.list(runOf(this.store));
   }
 
   /** The values of each branch of the menu. */

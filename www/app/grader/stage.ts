@@ -1,8 +1,8 @@
 // The Build page's right-hand pane: the learner's cluster in the playground's own views, as a recorded run and without wasm.
 
 import { allStyles } from '../../src/sandbox/layout/application.js';
-import { NO_MARKUP } from '../../src/store/host.js';
-import { Workbench } from '../../src/store/live/workbench.js';
+import { LiveStore } from '../../src/store/live/live-store.js';
+import { NO_MARKUP } from '../../src/store/page-services.js';
 import { SURFACES } from '../../src/store/surface.js';
 import '../../src/engine/wording/catalog.js';
 import type { OwnFields } from '../../../course/grader/events.js';
@@ -54,7 +54,7 @@ export class StagePane {
       },
       { speed: SPEED, still: motion.matches },
     );
-    this.#store.loader.createWorkbench(Workbench);
+    this.#store.loader.createLiveStore(LiveStore);
     motion.addEventListener('change', () => this.#store.set({ still: motion.matches }));
     this.#session = new StageSession(this.#store, runner, (problem) => events.onProblem(problem));
     this.#shell = this.#mount(en);

@@ -102,7 +102,7 @@ export class SandboxRuns implements RecentRuns {
   /** Shows the run of a record, with its draft. Resolves to the reason if that fails. */
   async open(key: string): Promise<OpenFailure | null> {
     const store = this.#store;
-    const { stack } = store.workbench;
+    const { stack } = store.liveStore;
     try {
       if (!(await stack.returnTo(async () => this.#findOpen(key) ?? this.#load(key))) || !store.run) return null;
       const { draft } = this.#track(store.run).entry;
@@ -179,7 +179,7 @@ export class SandboxRuns implements RecentRuns {
   }
 
   onDraftRestored(): void {
-    const { draft, text } = this.#store.workbench.author;
+    const { draft, text } = this.#store.liveStore.author;
     this.#draft = { draft, text };
   }
 
@@ -199,7 +199,7 @@ export class SandboxRuns implements RecentRuns {
   }
 
   #openRuns(): StackedRun[] {
-    const { current } = this.#store.workbench.stack;
+    const { current } = this.#store.liveStore.stack;
     return [...this.#store.state.stack, ...(current ? [current] : [])];
   }
 
@@ -216,7 +216,7 @@ export class SandboxRuns implements RecentRuns {
     const run = await this.#database.get(key).catch(failToRead);
     if (!run?.recording) throw new OpenError('damaged');
     const recent = { ...readEntry(run.recent), key, replaces: [], isSaved: true };
-    const opened = await this.#store.workbench.stack.sessions?.openStored({ ...run, recent });
+    const opened = await this.#store.liveStore.stack.sessions?.openStored({ ...run, recent });
     if (!opened) throw new OpenError('damaged');
     this.#put({ key, summary: { ...summary, at: Date.now() }, run });
     return opened;
@@ -239,7 +239,7 @@ export class SandboxRuns implements RecentRuns {
   /** Everything that the user can change in a run, apart from its position. `undefined` if it has no working engine. */
   #workIn(run: Run): string | undefined {
     if (!run.abilities.has('cluster')) return undefined;
-    const { branches, author } = this.#store.workbench;
+    const { branches, author } = this.#store.liveStore;
     try {
       return JSON.stringify([run.branches().map(({ actions }) => actions), branches.notes(run), author.marksOf(run)]);
     } catch {
@@ -249,12 +249,12 @@ export class SandboxRuns implements RecentRuns {
 
   /** Looks for new work in the run that is shown, and in the draft. */
   #noticeWork(): void {
-    const { run, state, workbench } = this.#store;
+    const { run, state, liveStore } = this.#store;
     if (!run) return;
     const tracked = this.#track(run);
     const work = this.#workIn(run);
     if (work !== undefined && work !== tracked.work) this.#markDirty(Object.assign(tracked, { work }));
-    const { draft, text } = workbench.author;
+    const { draft, text } = liveStore.author;
     if (draft === this.#draft.draft && text === this.#draft.text) return;
     this.#draft = { draft, text };
     // A preview only shows the draft, which belongs to the run that it was made in.
@@ -288,7 +288,7 @@ export class SandboxRuns implements RecentRuns {
       if (isSaved && position === (tracked.position ?? position)) continue;
       Object.assign(tracked, { isDirty: false, position });
       // The session tells the user about a run that is too long to store.
-      const run = this.#store.workbench.stack.sessions?.toStored(stacked);
+      const run = this.#store.liveStore.stack.sessions?.toStored(stacked);
       const at = Date.now() - (stacked.run === this.#store.run ? 0 : 1);
       const summary = { ...factsOf(stacked.run as Cluster), hasDraft: draft !== undefined, id, at };
       if (run) this.#put(isSaved ? { key, run } : { key, run, summary, replaces });
@@ -300,7 +300,7 @@ export class SandboxRuns implements RecentRuns {
   }
 
   #reportFailure(isFailing: boolean): void {
-    this.#store.workbench.stack.sessions?.warning.set('refused', isFailing);
+    this.#store.liveStore.stack.sessions?.warning.set('refused', isFailing);
   }
 
   async #offerNewest(): Promise<void> {

@@ -154,7 +154,7 @@ test('the diagram names the messages since the previous caption, without the app
         .map(({ name }) => name)
         .join(),
     );
-  await expect(files()).resolves.not.toMatch(/application|workbench|catalog|wasm/);
+  await expect(files()).resolves.not.toMatch(/application|liveStore|catalog|wasm/);
   await expect.poll(picture).toContain('AppendEntries');
   await figure.locator('.diagram-stage').press('ArrowLeft');
   await expect.poll(() => figure.locator('.space-time [aria-live]').textContent()).toMatch(/S\d.*Causal past/);

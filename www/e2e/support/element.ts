@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { findTab, type Layout, layoutOf } from '../../src/store/tabs.js';
+import { findTab, layoutOf, type TabSet } from '../../src/store/tabs.js';
 import { followBarLink } from './site-bar.js';
 
 export interface Position {
@@ -42,7 +42,7 @@ export const wasmOf = (page: Page): Promise<string[]> =>
   );
 
 /** Goes to the Sandbox or the Lab, by the site's bar or by the element's own switch. */
-export async function openLayout(element: Locator, layout: Layout): Promise<void> {
+export async function openLayout(element: Locator, layout: TabSet): Promise<void> {
   const shown = element.locator(`.playground[data-layout="${layout}"]`);
   if (await shown.isVisible()) return;
   const own = element.locator(`.layout-switch [data-layout="${layout}"]`);

@@ -8,7 +8,7 @@ import { useWebKit } from './driver.js';
 const browser = useWebKit();
 
 test('centered text keeps its height', { tags: 'nightly' }, async () => {
-  const { code } = await bundleTool('www/src/ui/graphics/portrait.ts');
+  const { code } = await bundleTool('www/src/ui/graphics/dom-to-marks.ts');
   const page = `<!doctype html><svg width="200" height="100">
     <text x="20" y="50" font-size="20" dominant-baseline="central">x = 1</text></svg>
     <script type="module">${code}

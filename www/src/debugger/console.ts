@@ -1,11 +1,11 @@
 import type { SourceLine } from '../analysis/algorithm/source.js';
 import { leaderOf } from '../analysis/index.js';
 import { EVENT_GROUPS, type ListedBreakpoint } from '../analysis/lab/breakpoints.js';
+import * as shapes from '../engine/argument-checks.js';
 import * as is from '../engine/arguments.js';
 import type { Consistency } from '../engine/client.js';
 import type { DeliveryOptions } from '../engine/cluster.js';
 import type { MessageRef } from '../engine/references.js';
-import * as shapes from '../engine/shapes.js';
 import {
   type ActOutcome,
   type Cluster,

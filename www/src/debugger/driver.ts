@@ -1,9 +1,9 @@
 // The actions of the console. Unlike those of `Cluster`, they stop at breakpoints, and each call is one step for Undo.
 
 import type { StagingMove } from '../analysis/staging-move.js';
+import * as shapes from '../engine/argument-checks.js';
 import type { DeliveryOptions } from '../engine/cluster.js';
 import { isBroken, pairsWith } from '../engine/links.js';
-import * as shapes from '../engine/shapes.js';
 import { spareToAdd } from '../engine/waiting/submit.js';
 import type { Action, ActOutcome, Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';

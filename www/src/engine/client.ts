@@ -1,7 +1,7 @@
 import type { Action } from '../generated/glue.js';
+import * as shapes from './argument-checks.js';
 import * as is from './arguments.js';
 import type { ActOutcome } from './outcome.js';
-import * as shapes from './shapes.js';
 
 /** The object that executes a client's requests. */
 interface Acts {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { Cluster, type RaftError } from '../engine.js';
-import * as shapes from './shapes.js';
+import * as shapes from './argument-checks.js';
 import { document } from './worker/shapes.js';
 
 const create = (config: object = {}) => Cluster.create({ servers: 3, seed: 1, ...config });

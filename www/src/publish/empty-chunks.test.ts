@@ -9,7 +9,7 @@ import { record } from './markdown/recorder.js';
 import { stillAt } from './picture/picture.js';
 import { LIGHT } from './poster/colours.js';
 import { ringScene } from './poster/ring/ring.js';
-import type { Scene } from './poster/view.js';
+import type { PosterMoment } from './poster/view.js';
 
 const SCRIPT = [
   'servers 3 / elect S1 / isolate S1 / elect S2 / write x = 1 / snapshot S2 / heal nowait',
@@ -20,7 +20,7 @@ const SCRIPT = [
 
 /** What the rows, the ring and the explanation say at a caption of the recorded figure. */
 async function viewsAt(caption: number, language: 'en' | 'zh') {
-  const scene = stillAt(await record(SCRIPT), caption, language).still.scenes[0] as Scene;
+  const scene = stillAt(await record(SCRIPT), caption, language).still.scenes[0] as PosterMoment;
   const { marks } = drawRows(scene, { width: 650, palette: LIGHT, isPicture: true });
   const { id = 0 } = scene.run.messages().find(({ kind }) => kind === 'InstallSnapshot') ?? {};
   return {

@@ -7,7 +7,7 @@ import { isMajority, keyOf, names, RunTruth } from '../../testing/run-truth.js';
 import { sized } from '../../testing/sized.js';
 import { readMembership } from '../analysis/cluster/membership.js';
 import { newestServer } from '../analysis/cluster/newest.js';
-import { LOSS_SHOWN_MS } from '../analysis/stage-facts.js';
+import { LOSS_SHOWN_MS } from '../analysis/ring-facts.js';
 import { type Action, Cluster, type FrameServer, RaftError, type RuleName, type ServerView } from '../engine.js';
 import { en as t } from '../i18n/en/index.js';
 import { parseHighlight } from '../scenario/presentation/highlight.js';

@@ -11,12 +11,12 @@ import { serverNotes } from '../sandbox/inspector/notes.js';
 import { compile, record } from './markdown/recorder.js';
 import { stillAt } from './picture/picture.js';
 import { figureLogs } from './poster/logs/logs.js';
-import type { Scene } from './poster/view.js';
+import type { PosterMoment } from './poster/view.js';
 
 const ALONE = 'servers 3; elect S1; isolate S1';
 const REPLACED = `${ALONE}; write x = 1; elect S2; write x = 2`;
 
-const sceneOf = async (text: string) => stillAt(await record(textOf(text)), 1, 'en').still.scenes[0] as Scene;
+const sceneOf = async (text: string) => stillAt(await record(textOf(text)), 1, 'en').still.scenes[0] as PosterMoment;
 const cellsIn = async (text: string) =>
   figureLogs(await sceneOf(text), 2000, 400, false).logs.rows.map(({ cells }) => cells.map(({ cell }) => cell));
 

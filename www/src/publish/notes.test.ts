@@ -14,13 +14,13 @@ import { figureWarnings } from './markdown/warnings.js';
 import { pictureOf, stillAt } from './picture/picture.js';
 import { LIGHT } from './poster/colours.js';
 import { ringScene } from './poster/ring/ring.js';
-import type { Scene } from './poster/view.js';
+import type { PosterMoment } from './poster/view.js';
 
 const sourceOf = (text: string) => text.replaceAll(' / ', '\n');
 
-async function scenesOf(text: string): Promise<Scene[]> {
+async function scenesOf(text: string): Promise<PosterMoment[]> {
   const recorded = await record(sourceOf(text));
-  return (text.match(/\/ >/g) ?? []).map((_, at) => stillAt(recorded, at + 1, 'en').still.scenes[0] as Scene);
+  return (text.match(/\/ >/g) ?? []).map((_, at) => stillAt(recorded, at + 1, 'en').still.scenes[0] as PosterMoment);
 }
 
 const textsIn = (marks: Mark[]): TextMark[] => marks.filter((mark) => mark.kind === 'text');
@@ -74,7 +74,7 @@ describe.for([298, 338, 650])('at %i px', (width) => {
       const notes = noted(['S1', 'S2#2', 'S3', 'AppendEntries:S1>S2'], LONG);
       const scene = (
         await scenesOf(`show ring / ${head} / ${FLIGHT} / ${notes} / highlight configuration / > Two.`)
-      ).at(-1) as Scene;
+      ).at(-1) as PosterMoment;
       const { run } = scene;
       const height = minimumSize(run.frame().header.servers).height + noteRoomPx(displayOf(run), width);
       const { stage, table } = ringScene(scene, width, height);
@@ -102,7 +102,7 @@ describe.for([298, 338, 650])('at %i px', (width) => {
 
 async function rowsOf(text: string) {
   const [scene] = await scenesOf(`show rows / servers 3 / ${text} / > Look.`);
-  const drawing = drawRows(scene as Scene, { width: 650, palette: LIGHT, isPicture: true });
+  const drawing = drawRows(scene as PosterMoment, { width: 650, palette: LIGHT, isPicture: true });
   return { ...drawing, texts: textsIn(drawing.marks).map(({ text }) => text) };
 }
 
@@ -146,7 +146,7 @@ test('folded columns end where the entries of a note do', async () => {
   const notes = 'note S1#2-6 can be compacted / note S1#7-12 kept';
   const [scene] = await scenesOf(`show rows / servers 3 / elect S1 / ${writes} / ${notes} / > Look.`);
   for (const width of [338, 650]) {
-    const { columns } = layOutStep(scene as Scene, { width, palette: LIGHT, measure });
+    const { columns } = layOutStep(scene as PosterMoment, { width, palette: LIGHT, measure });
     expect(columns.map(({ last }) => last)).toEqual(expect.arrayContaining([1, 6, 12]));
   }
 });
@@ -176,7 +176,7 @@ test('the legend explains the signs of hidden texts, unless it is hidden', async
 
 test('the legend has room for both signs on a phone', async () => {
   const [scene] = await scenesOf('show rows / servers 3 / hide no-ops voters / elect S1 / remove S3 / > Look.');
-  const { marks } = drawRows(scene as Scene, { width: 338, height: 300, palette: LIGHT });
+  const { marks } = drawRows(scene as PosterMoment, { width: 338, height: 300, palette: LIGHT });
   expect(textsIn(marks).map(({ text }) => text)).toEqual(
     expect.arrayContaining(['no-op', 'config', 'known committed']),
   );

@@ -3,7 +3,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { Random } from '../../../course/challenges/exercises/random.js';
 import { type Action, type LogEntryView, leaderOf, type RuleName } from '../analysis/index.js';
-import { NO_FACTS } from '../analysis/stage-facts.js';
+import { NO_FACTS } from '../analysis/ring-facts.js';
 import { Cluster, RaftError } from '../engine.js';
 import { en } from '../i18n/en/index.js';
 import { withPanelWords } from '../i18n/index.js';

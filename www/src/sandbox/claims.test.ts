@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
 import type { EventView, MessageView } from '../analysis/index.js';
 import { LinkHistory } from '../analysis/reach/link-history.js';
-import { NO_FACTS } from '../analysis/stage-facts.js';
+import { NO_FACTS } from '../analysis/ring-facts.js';
 import type { Run } from '../engine/run.js';
 import type { Cluster } from '../engine.js';
 import { en } from '../i18n/en/index.js';

@@ -3,7 +3,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals-core';
 import type { Store } from '../store/store.js';
 import { SURFACES, type Surface, type SurfaceName } from '../store/surface.js';
-import type { LookKind } from './look.js';
+import type { LookKind } from './panel-layout.js';
 
 /** All that the choice depends on. */
 export interface Situation {

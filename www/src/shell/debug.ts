@@ -58,7 +58,7 @@ export async function debug(store: Store, run: Cluster, shown: BranchStep, targe
     beforePause(store, message);
     await waitForPaint();
     if (!isAt(step)) return cancel();
-    const done = store.workbench.breakpoints.stopsInRust ? t.debugDone(step) : `${t.debugDone(step)} ${t.debugRunHint}`;
+    const done = store.liveStore.breakpoints.stopsInRust ? t.debugDone(step) : `${t.debugDone(step)} ${t.debugRunHint}`;
     afterPause(store, advice(prepared.run() ? done : t.debugNeedsTools));
     return '';
   } finally {

@@ -9,7 +9,7 @@ import { holdFocus } from '../ui/focus.js';
 import type { RunPanel } from '../ui/panel.js';
 import { dispatch } from '../ui/view.js';
 import { explainOnPointing } from './explanations/listen.js';
-import type { Look } from './look.js';
+import type { PanelLayout } from './panel-layout.js';
 import type { PanelName } from './registry.js';
 import type { RenderScheduler, TaskHandle } from './scheduler.js';
 
@@ -18,13 +18,13 @@ const OVERLAYS: ReadonlySet<PanelName> = new Set(['help', 'tour']);
 /** The classes of a frame that also decide the size of its container. */
 const FRAME_KINDS = ['full', 'figure', 'tabbed', 'challenge'];
 
-/** Draws the frame of a `Look` for one store, and mounts the visible panels. Their commands bubble up to a `Shell`. */
+/** Draws the frame of a `PanelLayout` for one store, and mounts the visible panels. Their commands bubble up to a `Shell`. */
 export class PanelViews {
   protected readonly root: ShadowRoot;
   protected readonly container = document.createElement('div');
   protected readonly store: Store;
   protected readonly scheduler: RenderScheduler;
-  protected readonly look: Look;
+  protected readonly look: PanelLayout;
   protected readonly panels = new Map<PanelName, RunPanel>();
   readonly #id: string;
   readonly #tasks: TaskHandle[] = [];
@@ -39,7 +39,13 @@ export class PanelViews {
   #isDisposed = false;
 
   /** `parent` is the shadow root, or an element in it. */
-  constructor(parent: ShadowRoot | HTMLElement, store: Store, scheduler: RenderScheduler, id: string, look: Look) {
+  constructor(
+    parent: ShadowRoot | HTMLElement,
+    store: Store,
+    scheduler: RenderScheduler,
+    id: string,
+    look: PanelLayout,
+  ) {
     this.root = parent.getRootNode() as ShadowRoot;
     this.store = store;
     this.scheduler = scheduler;

@@ -1,7 +1,7 @@
 import type { Condition, Scenario, Words } from '../analysis/index.js';
 import { ancestry, type Fork } from '../engine/ancestry.js';
+import { MAX_LINES } from '../engine/argument-checks.js';
 import type { Packed, RecordedAction } from '../engine/formats/transcript.js';
-import { MAX_LINES } from '../engine/shapes.js';
 import type { Cluster } from '../engine.js';
 
 /** The parts of a run that the author needs. */
@@ -14,7 +14,7 @@ export interface SavedRun {
 export type { RecordedAction };
 
 /** A caption or assertion at a moment of a run. */
-export interface Mark {
+export interface AuthorMark {
   branch: number;
   step: number;
   timeMs: number;
@@ -27,7 +27,7 @@ export interface Mark {
 /** A recording: the saved run and the author's marks. */
 export interface Take {
   saved: Packed;
-  marks: readonly Mark[];
+  marks: readonly AuthorMark[];
 }
 
 /** Whether the current branch or an ancestor has more actions than a script can hold. */
@@ -57,20 +57,23 @@ export function actionsOf({ branches, current }: SavedRun): RecordedAction[] {
 }
 
 /** The marks on the current branch and its ancestors, up to each fork. */
-export function marksOf({ branches, current }: SavedRun, marks: readonly Mark[]): Mark[] {
+export function marksOf({ branches, current }: SavedRun, marks: readonly AuthorMark[]): AuthorMark[] {
   const way = ancestry(branches, current);
   return marks.filter((mark) => way.some(({ branch, upTo }) => branch === mark.branch && mark.step <= upTo));
 }
 
 /** Merges actions and marks by step. At the same step, marks come first. */
-export function inOrder(actions: readonly RecordedAction[], marks: readonly Mark[]): (RecordedAction | Mark)[] {
+export function inOrder(
+  actions: readonly RecordedAction[],
+  marks: readonly AuthorMark[],
+): (RecordedAction | AuthorMark)[] {
   return [...marks, ...actions].sort(
     (a, b) => a.step - b.step || Number('do' in a) - Number('do' in b) || a.timeMs - b.timeMs,
   );
 }
 
 /** The time of an action or mark. A mark is never later than an action of the same step. */
-export function timeOf(one: RecordedAction | Mark, actions: readonly RecordedAction[]): number {
+export function timeOf(one: RecordedAction | AuthorMark, actions: readonly RecordedAction[]): number {
   const later = 'do' in one ? [] : actions.filter(({ step }) => step === one.step);
   return Math.min(one.timeMs, ...later.map(({ timeMs }) => timeMs));
 }

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals-core';
 import type { Scenario } from '../analysis/index.js';
 import type { Run } from '../engine/run.js';
-import type { Mark } from './author-marks.js';
+import type { AuthorMark } from './author-marks.js';
 import type { Embedding } from './commands/author-command.js';
 
 /** The author's state as plain data, for the session. */
@@ -22,7 +22,7 @@ export class AuthorState implements AuthorNotes {
   /** Counts the calls of `replaceDraft`, so that the panel notices a draft that it did not make. */
   replacements = 0;
   readonly #isRecording = signal(false);
-  readonly #marks = new WeakMap<Run, Mark[]>();
+  readonly #marks = new WeakMap<Run, AuthorMark[]>();
   readonly #marksRevision = signal(0);
 
   get isRecording(): boolean {
@@ -34,12 +34,12 @@ export class AuthorState implements AuthorNotes {
   }
 
   /** The captions and assertions that were added to a run. */
-  marksOf(run: Run): Mark[] {
+  marksOf(run: Run): AuthorMark[] {
     void this.#marksRevision.value;
     return this.#marks.get(run) ?? [];
   }
 
-  setMarks(run: Run, marks: Mark[]): void {
+  setMarks(run: Run, marks: AuthorMark[]): void {
     this.#marks.set(run, marks);
     this.#marksRevision.value = this.#marksRevision.peek() + 1;
   }

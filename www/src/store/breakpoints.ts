@@ -6,10 +6,10 @@ import {
   type Hit,
   type ListedBreakpoint,
 } from '../analysis/lab/breakpoints.js';
+import * as shapes from '../engine/argument-checks.js';
 import * as is from '../engine/arguments.js';
 import { INVARIANTS } from '../engine/catalog/names.js';
 import { can, type Run } from '../engine/run.js';
-import * as shapes from '../engine/shapes.js';
 import {
   type Action,
   type Cluster,

@@ -63,7 +63,7 @@ export const PLAYBACK_COMMANDS: { [K in PlaybackCommand]: Handler<Commands[K]> }
   stepOnce: (store, direction) => PLAYBACK_COMMANDS.step(store, direction),
   end: onRun(({ store, run, player }) => {
     store.say('');
-    if (can(run, 'cluster') && store.workbench.breakpoints.aim(null)) player.fastForward(run.frame().header.headStep);
+    if (can(run, 'cluster') && store.liveStore.breakpoints.aim(null)) player.fastForward(run.frame().header.headStep);
     else store.playback?.toEnd();
   }),
   seekStep: onRun(({ player }, step) => player.seek(step)),
@@ -148,7 +148,7 @@ function jumpToMark({ store, run, player }: Context<Run>, direction: 1 | -1): vo
     direction > 0 ? stops.find((one) => !hasReached(header, one)) : stops.findLast((one) => !hasReached(one, header));
   if (stop) PLAYBACK_COMMANDS.moment(store, String(stop.number));
   if (stops.length > 0) return;
-  const mark = nextMark(store.loader.workbench?.foldMoves(markers) ?? markers, run.frame().header.step, direction);
+  const mark = nextMark(store.loader.liveStore?.foldMoves(markers) ?? markers, run.frame().header.step, direction);
   if (!mark) {
     store.say(store.t.noMark(direction));
     return;

@@ -8,9 +8,9 @@ import { displayOf } from '../scenario/presentation/display.js';
 import type { Story } from '../scenario/presentation/story.js';
 import { pageError } from '../scenario/reasons.js';
 import { errorText } from './failure.js';
-import type { Host } from './host.js';
+import type { LiveStore } from './live/live-store.js';
 import type { ReaderMoves } from './live/reader-moves.js';
-import type { Workbench } from './live/workbench.js';
+import type { PageServices } from './page-services.js';
 import { PanelState } from './panel-state.js';
 import { PlaybackChooser } from './playback/choose.js';
 import type { Playback } from './playback/playback.js';
@@ -41,7 +41,7 @@ interface Replay {
  */
 export class Store {
   readonly state: Readonly<UiState>;
-  readonly host: Host;
+  readonly host: PageServices;
   readonly panels = new PanelState();
   readonly loader = new RunLoader(this);
   readonly playbacks = new PlaybackChooser(this);
@@ -57,7 +57,7 @@ export class Store {
   #awaitsView = false;
   #replay: Replay | null = null;
 
-  constructor(t: CoreStrings, host: Host, initial: Partial<UiState> = {}) {
+  constructor(t: CoreStrings, host: PageServices, initial: Partial<UiState> = {}) {
     this.#t = this.named(t);
     this.host = host;
     const state = { ...initialState(), ...initial };
@@ -81,12 +81,12 @@ export class Store {
   }
 
   /**
-   * Throws if there is no workbench, so use it only in the application or with a `Cluster`. Other code reads
-   * `loader.workbench`, which may be `undefined`.
+   * Throws if there is no live store, so use it only in the application or with a `Cluster`. Other code reads
+   * `loader.liveStore`, which may be `undefined`.
    */
-  get workbench(): Workbench {
-    if (!this.loader.workbench) throw pageError('noRun', {});
-    return this.loader.workbench;
+  get liveStore(): LiveStore {
+    if (!this.loader.liveStore) throw pageError('noRun', {});
+    return this.loader.liveStore;
   }
 
   /** What the store and its views may offer here. It changes with the look, the tab and the run, like a signal. */
@@ -118,7 +118,7 @@ export class Store {
 
   /** The membership change in progress at the moment that is shown. */
   get goal(): MembershipGoal | null {
-    return this.loader.workbench?.goal ?? null;
+    return this.loader.liveStore?.goal ?? null;
   }
 
   get player(): Player | null {
@@ -238,7 +238,7 @@ export class Store {
 
   play(): void {
     this.allowMore();
-    this.loader.workbench?.breakpoints.aim(null);
+    this.loader.liveStore?.breakpoints.aim(null);
     if (!this.state.playing) this.storyPlayer?.cue();
     this.awaitView(false);
     this.player?.play();

@@ -29,7 +29,7 @@ test.each<[name: SurfaceName, other: SurfaceName, gains: Offer[], loses: Offer[]
 });
 
 test.each(['post', 'film', 'firstPage', 'lesson', 'secondRun', 'challenge'] as const)(
-  '%s offers nothing for which the store would need its workbench',
+  '%s offers nothing for which the store would need its live store',
   (name) => {
     const { keepsEarlierRun, continuesMembership, announcesForks } = SURFACES[name];
     expect([keepsEarlierRun, continuesMembership, announcesForks]).not.toContain(true);

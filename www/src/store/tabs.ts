@@ -6,10 +6,10 @@ export const TABS = {
   lab: ['diagram', 'history', 'metrics', 'chaos', 'explorer', 'breakpoints', 'branches', 'author'],
 } as const;
 
-export type Layout = keyof typeof TABS;
-export type Tab = (typeof TABS)[Layout][number];
+export type TabSet = keyof typeof TABS;
+export type Tab = (typeof TABS)[TabSet][number];
 
-export const layoutOf = (tab: Tab): Layout => (TABS.sandbox.some((one) => one === tab) ? 'sandbox' : 'lab');
+export const layoutOf = (tab: Tab): TabSet => (TABS.sandbox.some((one) => one === tab) ? 'sandbox' : 'lab');
 
 /** The tab with this name, if there is one. */
 export const findTab = (name: unknown): Tab | undefined => [...TABS.sandbox, ...TABS.lab].find((tab) => tab === name);
@@ -24,7 +24,7 @@ const NEEDS: Partial<Record<Tab, readonly Ability[]>> = {
 };
 
 /** The tabs of a layout that a run can serve. A baseline design has no Lab: its client history is in the Sandbox. */
-export function tabsOf(run: Run | null, layout: Layout): Tab[] {
+export function tabsOf(run: Run | null, layout: TabSet): Tab[] {
   if (layout === 'lab' && can(run, 'baseline')) return [];
   return TABS[layout].filter((tab) => !run || (NEEDS[tab] ?? ['cluster']).some((ability) => can(run, ability)));
 }

@@ -10,7 +10,7 @@ import { UndoStack } from './runs/undo-stack.js';
 import type { Selected } from './selection.js';
 import type { Source } from './sources/source.js';
 import type { Store } from './store.js';
-import type { Layout, Tab } from './tabs.js';
+import type { Tab, TabSet } from './tabs.js';
 
 /** The part of the UI state that belongs to one run. */
 export interface RunView {
@@ -56,7 +56,7 @@ export interface Fatal {
 export interface UiState extends RunView {
   tab: Tab;
   /** For each layout, the tab that was open last. */
-  lastTabs: Readonly<Record<Layout, Tab>>;
+  lastTabs: Readonly<Record<TabSet, Tab>>;
   /** The Events tab shows an explanation. */
   asksWhy: boolean;
   /** The Events tab lists the user's actions. */

@@ -1,7 +1,7 @@
 // Keys, values, requests and answers, as the views write them.
 
 import type { OperationView } from '../analysis/index.js';
-import type { ClientFact } from '../analysis/stage-facts.js';
+import type { ClientFact } from '../analysis/ring-facts.js';
 import type { CoreStrings } from '../i18n/index.js';
 import { MAX_LENGTH, shorten } from '../util/shorten.js';
 

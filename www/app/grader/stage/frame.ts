@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { scriptedTest } from '../../../../course/grader/tests.js';
 import { languageIn, type Strings } from '../../../src/i18n/index.js';
-import type { FrameProps } from '../../../src/shell/look.js';
+import type { FrameProps } from '../../../src/shell/panel-layout.js';
 import type { PanelName } from '../../../src/shell/registry.js';
 import type { UiState } from '../../../src/store/ui-state.js';
 import { actionIcon } from '../../../src/ui/action-icons.js';

@@ -3,7 +3,7 @@ import { leaderOf } from '../../../src/analysis/index.js';
 import { languageIn, type Strings } from '../../../src/i18n/index.js';
 import { allPanels, allStyles } from '../../../src/sandbox/layout/application.js';
 import { commandsFor } from '../../../src/sandbox/layout/application-keys.js';
-import type { Look } from '../../../src/shell/look.js';
+import type { PanelLayout } from '../../../src/shell/panel-layout.js';
 import type { RenderScheduler } from '../../../src/shell/scheduler.js';
 import { Shell } from '../../../src/shell/shell.js';
 import { COMMAND_EVENT, type Command } from '../../../src/store/commands/commands.js';
@@ -93,7 +93,7 @@ function act(store: Store, session: StageSession, actions: Action[]): void {
   else session.act(actions);
 }
 
-function lookOf({ state }: Store, session: StageSession, t: Strings): Look {
+function lookOf({ state }: Store, session: StageSession, t: Strings): PanelLayout {
   return {
     styles: allStyles(),
     kind: 'application',

@@ -152,4 +152,4 @@ export const ANCHORS = {
 } as const;
 
 /** The name of a line of raft-core. */
-export type Place = { [File in keyof typeof ANCHORS]: keyof (typeof ANCHORS)[File] }[keyof typeof ANCHORS];
+export type SourceAnchor = { [File in keyof typeof ANCHORS]: keyof (typeof ANCHORS)[File] }[keyof typeof ANCHORS];

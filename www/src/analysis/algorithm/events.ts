@@ -5,7 +5,7 @@ import { hasBit } from '../cluster/configurations.js';
 import { countVoters } from '../cluster/majority.js';
 import { isSpareIn } from '../cluster/spares.js';
 import { causeOfExtraTimeout, isExtraTimeout } from '../events/extra-timeouts.js';
-import type { Place } from './anchors.js';
+import type { SourceAnchor } from './anchors.js';
 import type { EventOf, Handling } from './handling.js';
 import { findIgnoreLine, findRefusalLine } from './refusals.js';
 import { type Row, row } from './rows.js';
@@ -168,7 +168,7 @@ function becomeFollowerRow(handling: Handling, event: EventOf<'becomeFollower'>)
 
 function becomeCandidateRows(handling: Handling, event: EventOf<'becomeCandidate'>): Row[] {
   const { message } = handling;
-  const start = (place: Place) => row('startElection', 'done', place, event.data, event);
+  const start = (place: SourceAnchor) => row('startElection', 'done', place, event.data, event);
   if (message?.kind === 'TimeoutNow') {
     return [row('timeoutNow', 'done', 'timeoutNow', { leader: message.from }), start('timeoutNow')];
   }
@@ -271,7 +271,7 @@ function isHeartbeat(handling: Handling, { data: { kind, entries, to } }: EventO
   return handling.input.type === 'timer' && !handling.find('progressChanged', ({ data }) => data.follower === to);
 }
 
-function placeOfHeartbeat(handling: Handling): Place | null {
+function placeOfHeartbeat(handling: Handling): SourceAnchor | null {
   const { input, message, action } = handling;
   if (handling.find('becomeLeader')) return 'sendEntries';
   if (input.type === 'timer') return 'heartbeat';

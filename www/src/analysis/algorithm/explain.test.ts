@@ -7,7 +7,7 @@ import { sampledInCi } from '../../../testing/sized.js';
 import { describePlace } from '../../debugger/source.js';
 import { attach } from '../../devtools.js';
 import { Cluster, type EventView, type Scenario } from '../../engine.js';
-import { ANCHORS, type Place } from './anchors.js';
+import { ANCHORS, type SourceAnchor } from './anchors.js';
 import { decisionOf, explainEvent, explainStep, ruleDecides } from './explain.js';
 import { CORE_EVENTS } from './handling.js';
 import { ALGORITHM_RULES } from './rules.js';
@@ -162,7 +162,7 @@ test('a vote that is refused for the log names both logs and their comparison', 
     lastTerm: 1,
     lastIndex: 2,
   });
-  expect(code(sourceOf(explanation.decided?.place as Place))).toContain('is_up_to_date');
+  expect(code(sourceOf(explanation.decided?.place as SourceAnchor))).toContain('is_up_to_date');
   expect([ruleDecides(cluster, 'voteLog', event.step), ruleDecides(cluster, 'voteOnce', event.step)]).toEqual([
     true,
     false,
@@ -210,7 +210,7 @@ test('a joint configuration has a count for each of its majorities', async () =>
 test('every excerpt is the source around its anchor', async () => {
   for (const [name, anchors] of Object.entries(ANCHORS)) {
     for (const [place, [, text]] of Object.entries(anchors)) {
-      const { file, line, firstLine, lines } = await excerptOf(place as Place);
+      const { file, line, firstLine, lines } = await excerptOf(place as SourceAnchor);
       expect(file, place).toBe(`raft-core/src/${name}`);
       expect(lines).toEqual(
         read(file)

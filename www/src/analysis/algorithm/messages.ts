@@ -1,7 +1,7 @@
 // The rules that a node applies to a message. The events tell which check failed, so the checks before it passed.
 
 import type { EventView } from '../../engine.js';
-import type { Place } from './anchors.js';
+import type { SourceAnchor } from './anchors.js';
 import { commitMajorityRow, higherTermRow, rowsOfEvent, unpersistedVoteRows } from './events.js';
 import type { EventOf, Handling } from './handling.js';
 import { notReached, type Row, row } from './rows.js';
@@ -74,7 +74,8 @@ function requestVoteRows({ handling, message, hasAdopted, terms }: Received): Ro
   const failed = (check: Row): Row => ({ ...check, outcome: 'failed', events: [verdict] });
   switch (denial?.type) {
     case 'leaderAlive': {
-      const sticky = (place: Place) => row('stickiness', 'failed', place, { remainingMs: denial.ticks }, verdict);
+      const sticky = (place: SourceAnchor) =>
+        row('stickiness', 'failed', place, { remainingMs: denial.ticks }, verdict);
       // The core checks stickiness twice. The first check comes before the term is adopted.
       return isLaterTerm()
         ? [sticky('leaderAlive'), ...notReached('voteTerm', 'voteOnce', 'voteLog', 'grantVote')]

@@ -1,12 +1,16 @@
 // Finds the line of raft-core that ignored a message or refused a request.
 
 import type { Refusal } from '../../engine/catalog/types.js';
-import type { Place } from './anchors.js';
+import type { SourceAnchor } from './anchors.js';
 import type { EventOf, Handling } from './handling.js';
 
-export function findIgnoreLine(handling: Handling, { data: { kind, reason } }: EventOf<'messageIgnored'>): Place {
+export function findIgnoreLine(
+  handling: Handling,
+  { data: { kind, reason } }: EventOf<'messageIgnored'>,
+): SourceAnchor {
   const { success, index = 0, entries = 0 } = handling.message ?? {};
-  const byKind = (places: Partial<Record<typeof kind, Place>>, otherwise: Place) => places[kind] ?? otherwise;
+  const byKind = (places: Partial<Record<typeof kind, SourceAnchor>>, otherwise: SourceAnchor) =>
+    places[kind] ?? otherwise;
   switch (reason) {
     case 'notForMe':
     case 'leadsItself':
@@ -56,7 +60,7 @@ export function findIgnoreLine(handling: Handling, { data: { kind, reason } }: E
 }
 
 /** The line for each refusal. It is `null` if the simulator refuses, and not the core. */
-const REFUSALS: Record<Refusal['type'], Place | null> = {
+const REFUSALS: Record<Refusal['type'], SourceAnchor | null> = {
   noLeader: null,
   crashed: null,
   paused: null,
@@ -88,7 +92,7 @@ const REFUSALS: Record<Refusal['type'], Place | null> = {
   readExpired: 'readExpired',
 };
 
-export function findRefusalLine({ action }: Handling, { type }: Refusal): Place | null {
+export function findRefusalLine({ action }: Handling, { type }: Refusal): SourceAnchor | null {
   if (action === 'changeMembership' && type === 'notLeader') return 'changeNotLeader';
   if (action === 'changeMembership' && type === 'transferUnderway') return 'changeInTransfer';
   if (action === 'transferLeadership' && type === 'notLeader') return 'transferNotLeader';

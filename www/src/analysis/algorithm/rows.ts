@@ -1,5 +1,5 @@
 import type { EventView } from '../../engine.js';
-import type { Place } from './anchors.js';
+import type { SourceAnchor } from './anchors.js';
 import type { RuleId, RuleValues } from './rules.js';
 import type { Outcome } from './types.js';
 
@@ -7,7 +7,7 @@ import type { Outcome } from './types.js';
 export interface Row {
   rule: RuleId;
   outcome: Outcome;
-  place: Place | null;
+  place: SourceAnchor | null;
   values(): RuleValues[RuleId] | null;
   /** The events that this rule decided. */
   events: EventView[];
@@ -20,7 +20,7 @@ export interface Row {
 export function row<R extends RuleId>(
   rule: R,
   outcome: Outcome,
-  place: Place,
+  place: SourceAnchor,
   values: RuleValues[R] | (() => RuleValues[R]) | null,
   ...events: (EventView | undefined)[]
 ): Row {

@@ -1,6 +1,6 @@
 import lines from 'core-places:lines';
 import { arriving } from '../../engine/loading/module.js';
-import type { Place } from './anchors.js';
+import type { SourceAnchor } from './anchors.js';
 
 /** A line of raft-core. `file` is relative to the repository, and lines count from 1. */
 export interface SourceLine {
@@ -15,12 +15,13 @@ export interface Excerpt extends SourceLine {
 }
 
 /** Whether the anchor's line was found. It can be missing only after an edit under `npm run dev`; other builds fail instead. */
-export const hasLine = (place: Place | null | undefined): place is Place => Boolean(place && lines[place]);
+export const hasLine = (place: SourceAnchor | null | undefined): place is SourceAnchor =>
+  Boolean(place && lines[place]);
 
-export const sourceOf = (place: Place): SourceLine => ({ ...lines[place] });
+export const sourceOf = (place: SourceAnchor): SourceLine => ({ ...lines[place] });
 
 /** The source code around a line. The first call downloads all excerpts. */
-export async function excerptOf(place: Place): Promise<Excerpt> {
+export async function excerptOf(place: SourceAnchor): Promise<Excerpt> {
   const { default: excerpts } = await arriving(import('core-places:excerpts'));
   return { ...lines[place], ...excerpts[place] };
 }

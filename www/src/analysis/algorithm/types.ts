@@ -1,6 +1,6 @@
 import type { EventView, MessageKind } from '../../engine.js';
 import type { RuleName } from '../index.js';
-import type { Place } from './anchors.js';
+import type { SourceAnchor } from './anchors.js';
 import type { RuleId, RuleValues } from './rules.js';
 
 /** A check is `passed` or `failed`, and an action is `done`. `off` replaces `passed` and `done` if a switch has changed the rule. */
@@ -12,7 +12,7 @@ export type Applied = {
     rule: R;
     outcome: Outcome;
     values: RuleValues[R] | null;
-    place: Place | null;
+    place: SourceAnchor | null;
     /** The id of the first event that the rule decided. */
     event: number | null;
     /** The switch that was off in this step and changed the rule. */

@@ -3,7 +3,7 @@
 import type { Run, RunState } from '../../engine/run.js';
 import { latestEvents } from '../events/latest-events.js';
 import type { OperationView, ViolationView } from '../index.js';
-import type { ClientFact } from '../stage-facts.js';
+import type { ClientFact } from '../ring-facts.js';
 import { isStale } from './stale-reads.js';
 
 /** Clients are looked for in this many of the latest operations. */

@@ -3,7 +3,7 @@
 import { MEMBER, STATUS } from '../../engine/frame.js';
 import type { RunState } from '../../engine/run.js';
 import { type Frame, type FrameServer, isSpare } from '../index.js';
-import type { Membership } from '../stage-facts.js';
+import type { Membership } from '../ring-facts.js';
 import {
   type Configuration,
   configurationIndexes,

@@ -2,7 +2,7 @@
 
 import type { Marker } from '../index.js';
 import { foldMoves } from '../move-notes.js';
-import { isMark, type Mark, type MarkKind, markKind, markOf } from './timeline-marks.js';
+import { isMark, type MarkKind, markKind, markOf, type TimelineMark } from './timeline-marks.js';
 
 /** Places on the track at which marks of one kind can be told apart. */
 const PLACES = 500;
@@ -31,7 +31,7 @@ export function markPlaces(markers: readonly Marker[], endMs: number): Record<Ma
 export const commitWindowMs = (endMs: number): number => 2 ** Math.round(Math.log2(Math.max(endMs, 1) / PLACES));
 
 /** The mark nearest to a moment, not further away than so much. */
-export function markNear(markers: readonly Marker[], timeMs: number, withinMs: number): Mark | null {
+export function markNear(markers: readonly Marker[], timeMs: number, withinMs: number): TimelineMark | null {
   let found: Marker | null = null;
   let best = withinMs;
   for (const marker of foldMoves(markers)) {

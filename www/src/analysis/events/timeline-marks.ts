@@ -5,7 +5,7 @@ import { linkChangeOf } from './event-facts.js';
 export type MarkKind = 'election' | 'leader' | 'fault' | 'move' | 'violation';
 
 /** One that a user may jump to. */
-export interface Mark {
+export interface TimelineMark {
   kind: MarkKind;
   step: number;
   timeMs: number;
@@ -16,7 +16,7 @@ export interface Mark {
 }
 
 /** The next mark after a step, or the last one before it. */
-export function nextMark(markers: readonly Marker[], step: number, direction: 1 | -1): Mark | null {
+export function nextMark(markers: readonly Marker[], step: number, direction: 1 | -1): TimelineMark | null {
   const fits = (marker: Marker) => (direction > 0 ? marker.step > step : marker.step < step) && isMark(marker);
   const there = direction > 0 ? markers.find(fits) : markers.findLast(fits);
   // A new leader may be the very thing that breaks an invariant: of several at one step the gravest is meant, which comes last.
@@ -36,8 +36,8 @@ export function markKind(marker: Marker): MarkKind | null {
 
 export const isMark = (marker: Marker): boolean => markKind(marker) !== null;
 
-export function markOf(marker: Marker): Mark {
+export function markOf(marker: Marker): TimelineMark {
   const { step, timeMs, term, server } = marker;
   const broken = marker.event === 'violated' && marker.data.invariant !== null ? marker.data : null;
-  return { kind: markKind(marker) as Mark['kind'], step, timeMs, term, server, broken };
+  return { kind: markKind(marker) as TimelineMark['kind'], step, timeMs, term, server, broken };
 }

@@ -2,7 +2,7 @@
 
 import { afterEach, expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
-import { qualityOf, usualQuality } from '../stage-facts.js';
+import { qualityOf, usualQuality } from '../ring-facts.js';
 import { LinkHistory } from './link-history.js';
 
 let cluster: Cluster;

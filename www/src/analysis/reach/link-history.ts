@@ -1,5 +1,5 @@
 import type { Marker } from '../index.js';
-import { directionKey, isSpecial, type LinkQualities, type LinkQuality } from '../stage-facts.js';
+import { directionKey, isSpecial, type LinkQualities, type LinkQuality } from '../ring-facts.js';
 
 /** A change to the latency or loss rate of links. */
 interface Change {

@@ -2,7 +2,7 @@
 
 import type { Run } from '../../engine/run.js';
 import type { Marker } from '../index.js';
-import { qualityOf, usualQuality } from '../stage-facts.js';
+import { qualityOf, usualQuality } from '../ring-facts.js';
 import { LinkHistory } from './link-history.js';
 
 /** The loss rate, in permille, at which no message arrives. */

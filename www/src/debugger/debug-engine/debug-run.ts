@@ -69,7 +69,7 @@ export async function setDebugRun(breakpoints: Breakpoints, on: boolean, store?:
 
 /** Switches the mode on again after a reload. Resolves to `false` if the debug engine cannot be loaded, which the page then says. */
 export async function resumeDebugRun(store: Store): Promise<boolean> {
-  const { breakpoints } = store.workbench;
+  const { breakpoints } = store.liveStore;
   try {
     // Turn off does not wait for the download.
     await new Promise((resolve, reject) => {

@@ -7,7 +7,7 @@ import { SourceMap, type SourceMapping } from 'node:module';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { sampledInCi, sized } from '../../../testing/sized.js';
-import type { Place } from '../../analysis/algorithm/anchors.js';
+import type { SourceAnchor } from '../../analysis/algorithm/anchors.js';
 import { eventOfRule, explainEvent, explainStep } from '../../analysis/algorithm/explain.js';
 import { sourceOf } from '../../analysis/algorithm/source.js';
 import { attach } from '../../devtools.js';
@@ -82,7 +82,9 @@ function attachDebugger() {
   };
 }
 
-const stopAt = (place: Place, value: unknown = null): Stop[] => [{ ...sourceOf(place), isLineStart: true, value }];
+const stopAt = (place: SourceAnchor, value: unknown = null): Stop[] => [
+  { ...sourceOf(place), isLineStart: true, value },
+];
 const eventsOf = (cluster: Cluster): EventView[] => cluster.events({ limit: 100_000 }).filter(({ step }) => step > 0);
 
 async function* builtInRuns(): AsyncGenerator<[string, Cluster]> {

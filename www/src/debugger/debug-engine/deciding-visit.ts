@@ -4,7 +4,7 @@
 // - for an applied entry, or entries sent to a follower, the visit whose variables have that index and follower;
 // - for any other event, or one that is emitted before its line, the first visit after the server got its input.
 
-import type { Place } from '../../analysis/algorithm/anchors.js';
+import type { SourceAnchor } from '../../analysis/algorithm/anchors.js';
 import { decisionOf, eventOfRule, explainEvent } from '../../analysis/algorithm/explain.js';
 import { RecordedStep } from '../../analysis/algorithm/handling.js';
 import { hasLine, sourceOf } from '../../analysis/algorithm/source.js';
@@ -16,7 +16,7 @@ import { type Fields, followLines, kindOf, type TracedLine, typeNameOf, type Val
 
 /** What the dry run needs to know of the run. */
 export interface Decision {
-  place: Place;
+  place: SourceAnchor;
   server: number | null;
   /** The event that the line made. */
   event: EventView;
@@ -32,7 +32,7 @@ export interface Visit extends TracedLine {
 }
 
 /** `null` for an event without a line. The default place is the line that decided the event. */
-export function decisionAt(cluster: Cluster, ref: EventRef, chosen?: Place): Decision | null {
+export function decisionAt(cluster: Cluster, ref: EventRef, chosen?: SourceAnchor): Decision | null {
   const given = eventOf(cluster, ref);
   const place = chosen ?? decisionOf(cluster, given)?.place;
   if (!hasLine(place)) return null;

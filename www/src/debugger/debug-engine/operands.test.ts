@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Place } from '../../analysis/algorithm/anchors.js';
+import type { SourceAnchor } from '../../analysis/algorithm/anchors.js';
 import { sourceOf } from '../../analysis/algorithm/source.js';
 import { Cluster, type EventKind, type EventView } from '../../engine.js';
 import { traceLines } from './trace-lines.js';
 
 /** The variables before a line, in the step of an event. `visit` counts the times that the line runs, from 0. */
-async function scopeAt(cluster: Cluster, event: EventView | undefined, place: Place, visit = 0) {
+async function scopeAt(cluster: Cluster, event: EventView | undefined, place: SourceAnchor, visit = 0) {
   const { lines } = await traceLines(cluster, event?.id ?? -1);
   const { file, line } = sourceOf(place);
   return lines.filter((it) => it.file === file && it.line === line).at(visit)?.values;
@@ -21,7 +21,7 @@ async function scenario(name: string): Promise<Cluster> {
   return cluster;
 }
 
-test.for<[string, EventKind, Place, object]>([
+test.for<[string, EventKind, SourceAnchor, object]>([
   ['figure-8', 'entriesTruncated', 'truncate', { index: 2, follower_term: 2, leader_term: 3 }],
   ['figure-8', 'entriesTruncated', 'consistencyCheck', { prev_log_index: 1, prev_log_term: 1, term_in_log: 1 }],
   ['consistency-check', 'appendRejected', 'entryTerm', { prev_log_index: 3, prev_log_term: 2, term: 1 }],

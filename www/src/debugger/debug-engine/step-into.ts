@@ -1,6 +1,6 @@
 // Repeats one step of a run in the debug build of the engine. The run itself is only read.
 
-import type { Place } from '../../analysis/algorithm/anchors.js';
+import type { SourceAnchor } from '../../analysis/algorithm/anchors.js';
 import { sourceOf } from '../../analysis/algorithm/source.js';
 import type { Cluster, EventView, Role } from '../../engine.js';
 import { stepIntoKey, stepOutKey } from '../../util/debugger-keys.js';
@@ -50,7 +50,7 @@ const HINT = 'Play stops at breakpoints in Rust only after `await raft.debugRun(
 
 interface PauseOptions extends StepIntoOptions {
   /** A line that the step reaches. The default is the line that decided the event. */
-  place?: Place | undefined;
+  place?: SourceAnchor | undefined;
 }
 
 export interface PreparedPause {

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Place } from '../../analysis/algorithm/anchors.js';
+import type { SourceAnchor } from '../../analysis/algorithm/anchors.js';
 import { excerptOf, sourceOf } from '../../analysis/algorithm/source.js';
 import type { Wording } from './wording.js';
 
@@ -7,7 +7,7 @@ type Excerpt = Awaited<ReturnType<typeof excerptOf>>;
 
 /** The lines of raft-core around a place. They are downloaded when the first place is shown. */
 export class Excerpts {
-  readonly #known = new Map<Place, Excerpt | 'loading' | 'failed'>();
+  readonly #known = new Map<SourceAnchor, Excerpt | 'loading' | 'failed'>();
   readonly #wording: Wording;
   readonly #onLoad: () => void;
 
@@ -17,7 +17,7 @@ export class Excerpts {
   }
 
   /** `action` stands beside the name of the file. */
-  view(place: Place, action: TemplateResult | typeof nothing): TemplateResult {
+  view(place: SourceAnchor, action: TemplateResult | typeof nothing): TemplateResult {
     const { words } = this.#wording;
     const { file, line } = sourceOf(place);
     const name = file.lastIndexOf('/') + 1;
@@ -30,7 +30,7 @@ export class Excerpts {
       </div>`;
   }
 
-  #load(place: Place): 'loading' {
+  #load(place: SourceAnchor): 'loading' {
     this.#known.set(place, 'loading');
     void excerptOf(place)
       .catch(() => 'failed' as const)

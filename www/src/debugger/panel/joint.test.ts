@@ -3,7 +3,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { explainStep } from '../../analysis/algorithm/explain.js';
 import { readMembership } from '../../analysis/cluster/membership.js';
-import { NO_FACTS } from '../../analysis/stage-facts.js';
+import { NO_FACTS } from '../../analysis/ring-facts.js';
 import { attach } from '../../devtools.js';
 import { Cluster } from '../../engine.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';

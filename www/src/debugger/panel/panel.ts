@@ -32,7 +32,7 @@ export const mount: Mount = async (context) => {
   let shown: Subject | undefined;
   let searches = 0;
 
-  const stopsInRust = () => store.loader.workbench?.breakpoints.stopsInRust ?? false;
+  const stopsInRust = () => store.loader.liveStore?.breakpoints.stopsInRust ?? false;
 
   /** A debugger may pause in any step, so then neither a caption nor a spare leads to an earlier one. */
   function currentSubject(cluster: Cluster): Subject {
@@ -75,7 +75,7 @@ export const mount: Mount = async (context) => {
     if (on && !confirmDebugger()) return t.debugRunNeedsTools;
     if (on) store.say(t.debugLoading);
     const { setDebugRun } = await loadModule(import('../debug-engine/debug-run.js'));
-    await setDebugRun(store.workbench.breakpoints, on, store);
+    await setDebugRun(store.liveStore.breakpoints, on, store);
     return '';
   }
 

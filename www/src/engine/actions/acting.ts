@@ -1,13 +1,13 @@
 // biome-ignore-all lint/complexity/noArguments: a rest parameter would let TypeScript accept the extra arguments.
 
 import type { Action, RuleName } from '../../generated/glue.js';
+import * as shapes from '../argument-checks.js';
 import * as is from '../arguments.js';
 import { Client } from '../client.js';
 import { refuseExtra, refuseSecondServer, refuseTwoEnds } from '../extra-arguments.js';
 import { withHint } from '../failure.js';
 import type { ActOutcome } from '../outcome.js';
 import { type MessageRef, messageSelector, type ServerRef, serverId } from '../references.js';
-import * as shapes from '../shapes.js';
 
 /** A method for each common action that does not depend on the cluster's state. */
 export abstract class Acting {

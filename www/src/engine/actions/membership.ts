@@ -1,13 +1,13 @@
 // In the action `changeMembership`, an omitted `learners` means none. This fills in the learners that stay.
 
 import type { Action, Membership } from '../../generated/glue.js';
+import * as shapes from '../argument-checks.js';
 import * as is from '../arguments.js';
 import type { Cluster } from '../cluster.js';
 import { withHint } from '../failure.js';
 import { ROLE } from '../frame.js';
 import type { ActOutcome } from '../outcome.js';
 import { type ServerRef, serverId } from '../references.js';
-import * as shapes from '../shapes.js';
 
 export function changeMembership(cluster: Cluster, change: Membership, options: { server?: number }): ActOutcome {
   try {

@@ -1,13 +1,13 @@
 // The action `partition` only cuts links, and isolates each server that it does not name. This replaces a partition with it.
 
 import type { Action } from '../../generated/glue.js';
+import * as shapes from '../argument-checks.js';
 import * as is from '../arguments.js';
 import type { Cluster } from '../cluster.js';
 import { ALL_EVENTS } from '../last-events.js';
 import { isBroken, pairsWith } from '../links.js';
 import type { ActOutcome } from '../outcome.js';
 import { engineError } from '../reasons.js';
-import * as shapes from '../shapes.js';
 
 /** A server belongs to the first group that names it, and the rest form one more. No group is empty. */
 export const completeGroups = (named: readonly number[][], all: number[]): number[][] =>

@@ -1,9 +1,9 @@
 import type { FrameLayout, Glue, Scenario, Simulation, Vocabularies } from '../../generated/glue.js';
 import { createGlue } from '../../generated/glue.js';
+import { validateWith } from '../argument-checks.js';
 import * as is from '../arguments.js';
 import { RaftError, type RecordedCall } from '../error.js';
 import { Frame } from '../frame.js';
-import { validateWith } from '../shapes.js';
 import { Cursor, creationError, type Engine, engineOf } from './cursor.js';
 import {
   arriving,

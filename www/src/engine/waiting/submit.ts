@@ -1,12 +1,12 @@
 // Sends a request to the current leader, and throws unless the leader appends it.
 
 import type { Membership } from '../../generated/glue.js';
+import * as shapes from '../argument-checks.js';
 import * as is from '../arguments.js';
 import type { Cluster } from '../cluster.js';
 import { RaftError } from '../error.js';
 import { ALL_EVENTS } from '../last-events.js';
 import type { ActOutcome } from '../outcome.js';
-import * as shapes from '../shapes.js';
 import { waitingError } from './reasons.js';
 
 /** An entry that a leader has appended, on the current branch. It may still be lost. */

@@ -1,10 +1,10 @@
 // The shapes of what the workshop is asked for. Rust checks the meaning of documents.
 
 import type { Level, Style } from '../../generated/workshop-glue.js';
+import { rule } from '../argument-checks.js';
 import * as is from '../arguments.js';
 import { LEVELS } from '../catalog/names.js';
 import { EXPORT_FORMATS } from '../formats/export.js';
-import { rule } from '../shapes.js';
 import type { HistoryInput } from './protocol.js';
 
 /** The styles of random fault injection. */

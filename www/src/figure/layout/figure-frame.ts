@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { CoreStrings } from '../../i18n/index.js';
 import type { MainView } from '../../scenario/lessons/main-view.js';
 import { type FigureOptions, viewsIn } from '../../scenario/presentation/figure.js';
-import type { FrameProps } from '../../shell/look.js';
+import type { FrameProps } from '../../shell/panel-layout.js';
 import type { PanelName } from '../../shell/registry.js';
 import { isLoadFailure } from '../../store/failure.js';
 import type { UiState } from '../../store/ui-state.js';

@@ -2,7 +2,7 @@ import { can } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { type FigureOptions, showsTitle, viewsIn } from '../../scenario/presentation/figure.js';
 import { playbackCommands } from '../../shell/keyboard.js';
-import type { Look, Panels } from '../../shell/look.js';
+import type { PanelLayout, Panels } from '../../shell/panel-layout.js';
 import { hasEngine } from '../../store/sources/has-engine.js';
 import type { Store } from '../../store/store.js';
 import { drawingHost, figureFrame, hasDrawing, runFrame, VIEW_PANELS } from './figure-frame.js';
@@ -14,7 +14,7 @@ export function figureLook(
   t: CoreStrings,
   panels: Panels,
   styles: CSSStyleSheet,
-): Look {
+): PanelLayout {
   const { state } = store;
   const needsEngine = (key: string) => key === '?' || (key === 'q' && !can(store.run, 'events'));
   const title = () => (store.run && showsTitle(figure) ? t.words(store.run.experiment.title) : '');
@@ -35,7 +35,7 @@ export function figureLook(
 }
 
 /** The second run of a figure that compares two. It shares the caption and the controls of the first. */
-export const secondRunLook = (look: Look, figure: FigureOptions): Look => ({
+export const secondRunLook = (look: PanelLayout, figure: FigureOptions): PanelLayout => ({
   ...look,
   frame: (props) => runFrame(props, figure),
   visible: () => look.visible().filter((name) => name !== 'caption' && name !== 'controls'),

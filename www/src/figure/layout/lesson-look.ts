@@ -8,7 +8,7 @@ import { MAIN_VIEWS, type MainView, viewOf } from '../../scenario/lessons/main-v
 import { type FigureOptions, viewsIn } from '../../scenario/presentation/figure.js';
 import { targetsOf } from '../../scenario/presentation/highlight.js';
 import { type Moment, momentAt } from '../../scenario/presentation/story.js';
-import type { FrameProps, Look } from '../../shell/look.js';
+import type { FrameProps, PanelLayout } from '../../shell/panel-layout.js';
 import type { Store } from '../../store/store.js';
 import type { UiState } from '../../store/ui-state.js';
 import { speedControl } from '../../ui/controls/speed-control.js';
@@ -31,7 +31,7 @@ interface Layout extends Pick<Arrangement, 'template'> {
 const ALGORITHM_COLUMN = { from: 720, rest: 0.55 };
 
 /** `base` is the look of the same figure without tabs. */
-export function lessonLook(base: Look, store: Store, figure: FigureOptions, t: Strings): Look {
+export function lessonLook(base: PanelLayout, store: Store, figure: FigureOptions, t: Strings): PanelLayout {
   const { state } = store;
   const offered = viewsIn(figure.show).filter((view) => view !== 'caption' && view !== 'rows' && view !== 'sequence');
   const views = MAIN_VIEWS.filter((view) => offered.includes(view));

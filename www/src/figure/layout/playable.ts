@@ -4,20 +4,20 @@
 // The element reads the tap from there, and carries it out when the run is shown.
 
 import { textOf } from '../../element/attributes.js';
-import type { Kit, Look } from '../../shell/look.js';
+import type { LoadedCode, PanelLayout } from '../../shell/panel-layout.js';
 import { ReaderMoves } from '../../store/live/reader-moves.js';
 import type { Store } from '../../store/store.js';
 import { mountPlayableRing } from '../../views/ring/playable-ring.js';
 import { mountMoveCaption } from '../move-caption.js';
 import { mountMoves } from '../moves.js';
 
-/** Extends a kit, so that its figures offer the moves that the attribute `allow` names. */
-export const withMoves = (kit: Kit): Kit => ({
-  ...kit,
-  look: (store, figure, root) => playableLook(kit.look(store, figure, root), store, root.host),
+/** Extends the loaded code, so that its figures offer the moves that the attribute `allow` names. */
+export const withMoves = (loadedCode: LoadedCode): LoadedCode => ({
+  ...loadedCode,
+  look: (store, figure, root) => playableLook(loadedCode.look(store, figure, root), store, root.host),
 });
 
-function playableLook(look: Look, store: Store, element: Element): Look {
+function playableLook(look: PanelLayout, store: Store, element: Element): PanelLayout {
   const attribute = (name: string) => element.getAttribute(name);
   store.moves ??= new ReaderMoves(store, attribute, () => textOf(element));
   const { moves, t } = store;

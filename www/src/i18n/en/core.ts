@@ -1,4 +1,4 @@
-import type { Mark } from '../../analysis/events/timeline-marks.js';
+import type { TimelineMark } from '../../analysis/events/timeline-marks.js';
 import type { Appearance, Failure, FrameMessage, FrameServer, RuleName, Words } from '../../analysis/index.js';
 import type { Hit } from '../../analysis/lab/breakpoints.js';
 import { decimal, tenths } from '../numbers.js';
@@ -47,7 +47,7 @@ export const core = {
   pause: 'Pause',
   scrubber: 'Timeline',
   ms: (timeMs: number): string => `${tenths(timeMs)} ms`,
-  markName: ({ kind, term, server, broken }: Mark): string =>
+  markName: ({ kind, term, server, broken }: TimelineMark): string =>
     `${MARKS[kind]}${broken ? `: ${broken.name}` : ''}${kind === 'election' || kind === 'leader' ? `, term ${term}` : ''}${server === null ? '' : `, S${server}`}`,
   noMark: (direction: number): string => (direction > 0 ? 'No mark after this.' : 'No mark before this.'),
 
@@ -96,7 +96,7 @@ export const core = {
   saysState: (playing: boolean): string => (playing ? 'Playing.' : 'Paused.'),
 };
 
-const MARKS: Record<Mark['kind'], string> = {
+const MARKS: Record<TimelineMark['kind'], string> = {
   election: 'Election',
   leader: 'New leader',
   fault: 'Fault',

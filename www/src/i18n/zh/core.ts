@@ -1,4 +1,4 @@
-import type { Mark } from '../../analysis/events/timeline-marks.js';
+import type { TimelineMark } from '../../analysis/events/timeline-marks.js';
 import type { Appearance, FrameMessage, FrameServer, RuleName, Words } from '../../analysis/index.js';
 import type { Hit } from '../../analysis/lab/breakpoints.js';
 import type { core as english } from '../en/core.js';
@@ -46,7 +46,7 @@ export const core: typeof english = {
   pause: '暂停',
   scrubber: '时间轴',
   ms: (timeMs: number): string => `${tenths(timeMs)} ms`,
-  markName: ({ kind, term, server, broken }: Mark): string =>
+  markName: ({ kind, term, server, broken }: TimelineMark): string =>
     `${MARKS[kind]}${broken ? `：${core.invariantName(broken.invariant, broken.name)}` : ''}${kind === 'election' || kind === 'leader' ? `，任期 ${term}` : ''}${server === null ? '' : `，S${server}`}`,
   noMark: (direction: number): string => (direction > 0 ? '之后没有标记。' : '之前没有标记。'),
 
@@ -92,7 +92,7 @@ export const core: typeof english = {
   error: ({ code, message }) => (code === 'loadFailed' ? `加载失败：${message}` : message),
 };
 
-const MARKS: Record<Mark['kind'], string> = {
+const MARKS: Record<TimelineMark['kind'], string> = {
   election: '选举',
   leader: '新 Leader',
   fault: '故障',

@@ -13,7 +13,7 @@ import { record } from '../markdown/recorder.js';
 import { LIGHT } from '../poster/colours.js';
 import { drawLogs, drawPosterLogs, MAX_INDEXES } from '../poster/logs/logs.js';
 import { stillOf } from '../poster/moment.js';
-import type { Scene } from '../poster/view.js';
+import type { PosterMoment } from '../poster/view.js';
 import { pictureOf } from './picture.js';
 
 const textsOf = (svg: string) => all(parseHtml(svg), 'text').map(textContent);
@@ -24,7 +24,10 @@ const numbered = (count: number) => Array.from({ length: count }, (_, i) => `k${
 async function sceneOf(text: string) {
   const figure = await record(`${text}\n> Look.`);
   const options = figureOf(asElement({ ...figure.attributes, rest: '1' }));
-  return { figure, scene: stillOf(runsIn(figure.recording), options as FigureOptions, '', 'en').scenes[0] as Scene };
+  return {
+    figure,
+    scene: stillOf(runsIn(figure.recording), options as FigureOptions, '', 'en').scenes[0] as PosterMoment,
+  };
 }
 
 test('every server shows all four writes, in a picture and in a poster', async () => {

@@ -14,7 +14,7 @@ import { LIGHT, tokenOf } from '../poster/colours.js';
 import { type Still, stillOf, stillReader } from '../poster/moment.js';
 import { type OnProgress, sequenceReader, sequenceWarnings } from '../poster/sequence.js';
 import { svgOf } from '../poster/svg.js';
-import type { Scene } from '../poster/view.js';
+import type { PosterMoment } from '../poster/view.js';
 import { viewWarnings } from '../poster/views.js';
 import { asElement, runsIn } from './picture-input.js';
 import { layOut, withTitle } from './picture-layout.js';
@@ -94,7 +94,7 @@ export function layoutsOf(
     return { still: { ...still, scenes }, show: () => void read(caption) };
   });
   const stills = moments.map(({ still }) => still);
-  const [{ run, t }] = (stills[0] as Still).scenes as [Scene];
+  const [{ run, t }] = (stills[0] as Still).scenes as [PosterMoment];
   const title = showsTitle(figure) ? t.words(run.experiment.title) : '';
   // Before the first caption, a still has the title in its place.
   const withoutTitle = (still: Still) => ({ ...still, captions: still.captions.filter((text) => text !== title) });
@@ -104,7 +104,7 @@ export function layoutsOf(
         show();
         return layOut(withoutTitle(still), figure, room);
       });
-  function* shownScenes(): Generator<Scene> {
+  function* shownScenes(): Generator<PosterMoment> {
     for (const { still, show } of moments) {
       show();
       yield* still.scenes;

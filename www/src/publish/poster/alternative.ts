@@ -15,7 +15,7 @@ import { findPartitionGroups } from '../../ui/cluster/facts.js';
 import { describeServer } from '../../ui/describe-server.js';
 import { languageIn } from '../../util/language.js';
 import type { Arrow } from '../../views/diagram/history.js';
-import type { Scene } from './view.js';
+import type { PosterMoment } from './view.js';
 
 /** Of a longer log, the last entries are read out. */
 const MAX_ENTRIES = 12;
@@ -52,12 +52,12 @@ const zh: typeof en = {
 const WORDS = { en, zh };
 
 /** Phrases as sentences. */
-export const sentences = (all: string[], t: Scene['t']): string =>
+export const sentences = (all: string[], t: PosterMoment['t']): string =>
   WORDS[languageIn(t.tag)].sentences(all.map((one) => one.replace(/[.。]$/, '')));
 
 /** `details` are by server id. */
 export function describeRing(
-  { run, t, story }: Scene,
+  { run, t, story }: PosterMoment,
   membership: ClusterMembership,
   details: ReadonlyMap<number, readonly string[]>,
 ): string {
@@ -87,7 +87,7 @@ export function describeRing(
   ]);
 }
 
-export function describeLogs({ run, t }: Scene): string {
+export function describeLogs({ run, t }: PosterMoment): string {
   const words = WORDS[languageIn(t.tag)];
   const membership = readMembership(run);
   const logs = drawnServers(run.frame(), membership).map((server) => {
@@ -107,7 +107,7 @@ export function describeLogs({ run, t }: Scene): string {
 }
 
 /** Says who sends which kind of message to whom. */
-export function describeDiagram({ t }: Scene, range: string, arrows: Arrow[]): string {
+export function describeDiagram({ t }: PosterMoment, range: string, arrows: Arrow[]): string {
   const words = WORDS[languageIn(t.tag)];
   const kinds = [...new Set(arrows.flatMap(({ kind }) => kind ?? []))].map((kind) => {
     const ways = arrows
@@ -118,7 +118,7 @@ export function describeDiagram({ t }: Scene, range: string, arrows: Arrow[]): s
   return words.sentences([words.list([words.diagram, range]), ...kinds]);
 }
 
-export function describeOverwritten({ t }: Scene, { entry, was }: Overwritten, servers: number[]): string {
+export function describeOverwritten({ t }: PosterMoment, { entry, was }: Overwritten, servers: number[]): string {
   const words = WORDS[languageIn(t.tag)];
   const name = `${was === 'uncommitted' ? words.uncommitted : words.committed} ${entry.index}`;
   const facts = words.list([entry.text, words.term(entry.term)].filter(Boolean));

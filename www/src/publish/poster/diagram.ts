@@ -15,9 +15,9 @@ import { framing } from '../../views/diagram/viewport.js';
 import { describeDiagram } from './alternative.js';
 import type { Block } from './blocks.js';
 import { LIGHT } from './colours.js';
-import { FONT, type Scene } from './view.js';
+import { FONT, type PosterMoment } from './view.js';
 
-export function drawDiagram(scene: Scene, width: number): Block {
+export function drawDiagram(scene: PosterMoment, width: number): Block {
   const { run, t, story } = scene;
   const { step, timeMs, events, servers } = run.frame().header;
   const history = story?.given ? historyAfter(run, story.given) : new History(servers);

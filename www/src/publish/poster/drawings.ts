@@ -17,7 +17,7 @@ import { drawing as zxid } from '../../views/drawings/zxid.js';
 import { sentences } from './alternative.js';
 import { type Block, centred, chip, column, EMPTY, flow, framed, padded, paragraph, row } from './blocks.js';
 import { LIGHT, tintOf } from './colours.js';
-import { BOLD, QUIET, type Scene } from './view.js';
+import { BOLD, type PosterMoment, QUIET } from './view.js';
 
 const DRAWINGS: Record<DrawingName, Drawing> = {
   cow,
@@ -33,7 +33,7 @@ const DRAWINGS: Record<DrawingName, Drawing> = {
 };
 
 /** That of the last target which has something to draw. */
-export function drawReason({ run, t, highlight }: Scene, width: number): Block {
+export function drawReason({ run, t, highlight }: PosterMoment, width: number): Block {
   const context = { t, language: languageIn(t.tag) };
   const room = width - 20;
   for (const target of targetsOf(highlight, 'drawing').reverse()) {

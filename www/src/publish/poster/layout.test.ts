@@ -14,7 +14,7 @@ import { stillAt } from '../picture/picture.js';
 import { figureLogs } from './logs/logs.js';
 import { ringScene } from './ring/ring.js';
 import { ringRoom } from './ring/ring-room.js';
-import type { Scene } from './view.js';
+import type { PosterMoment } from './view.js';
 
 const LONG = 'v'.repeat(200);
 const writes = (count: number, key = 'x') =>
@@ -30,8 +30,8 @@ async function captionsOf(text: string) {
   const recorded = await record(text);
   const { figure } = stillAt(recorded, undefined, 'en');
   const { ring, logs } = sizeOf(runsIn(recorded.recording), figure, '', false, 'en').heights;
-  const scenes = Array.from({ length: captionCount(text) }, (_, i): Scene => {
-    const scene = stillAt(recorded, i + 1, 'en').still.scenes[0] as Scene;
+  const scenes = Array.from({ length: captionCount(text) }, (_, i): PosterMoment => {
+    const scene = stillAt(recorded, i + 1, 'en').still.scenes[0] as PosterMoment;
     return { ...scene, room: ringRoom(scene, false) };
   });
   const beside = Math.max(ring, logs);

@@ -15,7 +15,7 @@ import { hasSequence, sequencePoster } from './sequence.js';
 import { statusOf } from './status.js';
 import { hiddenByDefault, svgOf, withFluidWidths } from './svg.js';
 import { withTapTargets } from './taps.js';
-import type { Scene } from './view.js';
+import type { PosterMoment } from './view.js';
 import { type ViewHeights, viewsOf } from './views.js';
 
 /** Only `span` and `svg`, because Markdown may have put the element into a paragraph. */
@@ -52,7 +52,7 @@ export function posterOf(
     const sequence = hasSequence(figure) ? sequencePoster(scene, figure, heights.sequence) : '';
     return span('run', span('status', status.join(' ')) + span('views', views.join('')) + sequence);
   });
-  const [{ run, t }] = scenes as [Scene];
+  const [{ run, t }] = scenes as [PosterMoment];
   const title = showsTitle(figure) ? t.words(run.experiment.title) : '';
   const looks = figure.compare ? [] : mentionLooks(run);
   const markup = (caption: string) =>

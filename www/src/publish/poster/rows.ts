@@ -6,16 +6,16 @@ import { type Block, column } from './blocks.js';
 import { LIGHT } from './colours.js';
 import { drawReason } from './drawings.js';
 import { tapTarget } from './taps.js';
-import type { Scene } from './view.js';
+import type { PosterMoment } from './view.js';
 
 /** With its margin, a tap target is as high as the lowest row. */
 const TAP_RADIUS = 11;
 
-export const pictureRows = (scene: Scene, width: number): Block =>
+export const pictureRows = (scene: PosterMoment, width: number): Block =>
   column([drawRows(scene, { width, palette: LIGHT, isPicture: true }), drawReason(scene, width)], 8);
 
 /** It fills `height` as the figure does. With `hasDrawing`, that includes the room of a drawing. */
-export function posterRows(scene: Scene, width: number, height: number, hasDrawing: boolean): Block {
+export function posterRows(scene: PosterMoment, width: number, height: number, hasDrawing: boolean): Block {
   const room = height - (hasDrawing ? DRAWING_ROOM : 0);
   const rows = drawRows(scene, { width, height: room, palette: LIGHT });
   const targets = scene.takesTaps

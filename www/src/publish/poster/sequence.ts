@@ -13,7 +13,7 @@ import { sentences } from './alternative.js';
 import { type Block, column } from './blocks.js';
 import { LIGHT } from './colours.js';
 import { hiddenByDefault, svgOf, withFluidWidths } from './svg.js';
-import type { Scene } from './view.js';
+import type { PosterMoment } from './view.js';
 
 /** A poster has one SVG for this many rows, because a printed page can end only between two of them. */
 const ROWS_PER_PART = 6;
@@ -24,7 +24,7 @@ const COMPARED_WIDTH = 260;
 export const hasSequence = ({ show }: FigureOptions): boolean => viewsIn(show).includes('sequence');
 
 /** The caption of the moment itself is left to the view `caption`, if the figure has that. */
-function wholeSequence(scene: Scene, { show }: FigureOptions, trace = traceOf(scene)): Sequence {
+function wholeSequence(scene: PosterMoment, { show }: FigureOptions, trace = traceOf(scene)): Sequence {
   const { step, timeMs } = scene.run.frame().header;
   const reached = scene.story?.stops.filter((stop) => hasReached({ step, timeMs }, stop)) ?? [];
   const isBelow = viewsIn(show).includes('caption') && reached.at(-1)?.step === step;
@@ -38,7 +38,10 @@ function wholeSequence(scene: Scene, { show }: FigureOptions, trace = traceOf(sc
 export type OnProgress = (progress: RecordProgress) => void;
 
 /** Returns a function that gives a scene its diagram. It reads each run once, if it gets the run's scenes in their order. */
-export function sequenceReader(figure: FigureOptions, onProgress?: OnProgress): (scene: Scene, run: number) => Scene {
+export function sequenceReader(
+  figure: FigureOptions,
+  onProgress?: OnProgress,
+): (scene: PosterMoment, run: number) => PosterMoment {
   const traces: Trace[] = [];
   return (scene, run) => {
     if (!hasSequence(figure)) return scene;
@@ -55,7 +58,12 @@ export function sequenceReader(figure: FigureOptions, onProgress?: OnProgress): 
 }
 
 /** In a view of `height` that is scrolled to the end, the first row in sight is whole. */
-function partsOf(whole: Sequence, width: number, { t }: Scene, height = Infinity): [header: Block, ...body: Block[]] {
+function partsOf(
+  whole: Sequence,
+  width: number,
+  { t }: PosterMoment,
+  height = Infinity,
+): [header: Block, ...body: Block[]] {
   const sequence = excerpt(whole, Math.max(0, whole.rows.length - MAX_ROWS), whole.rows.length, t);
   const layout = layOut(sequence, width, LIGHT, t);
   const block = (strip: Strip): Block => ({ ...strip, width: layout.width, alternative: '' });
@@ -77,17 +85,17 @@ function partsOf(whole: Sequence, width: number, { t }: Scene, height = Infinity
   return [{ ...block(layout.header), alternative: sentences([title], t) }, ...body];
 }
 
-export const drawSequence = (scene: Scene, figure: FigureOptions, width: number): Block =>
+export const drawSequence = (scene: PosterMoment, figure: FigureOptions, width: number): Block =>
   column(partsOf(scene.sequence ?? wholeSequence(scene, figure), width, scene), 0);
 
 /** What to tell the author if a diagram is cut. */
-export function sequenceWarnings(scenes: Scene[]): PictureProblem[] {
+export function sequenceWarnings(scenes: PosterMoment[]): PictureProblem[] {
   const total = Math.max(...scenes.map(({ sequence }) => sequence?.rows.length ?? 0));
   return total > MAX_ROWS ? [{ kind: 'tooManyRows', drawn: MAX_ROWS, total }] : [];
 }
 
 /** The HTML of a poster's diagram. It is not scaled to fit, but scrolls below its header as the figure does. */
-export function sequencePoster(scene: Scene, figure: FigureOptions, height: number): string {
+export function sequencePoster(scene: PosterMoment, figure: FigureOptions, height: number): string {
   const whole = wholeSequence(scene, figure);
   const widths = figure.compare ? { compared: COMPARED_WIDTH } : POSTER_WIDTHS;
   const layouts = Object.entries(widths).map(([name, width]) => {
@@ -101,7 +109,7 @@ export function sequencePoster(scene: Scene, figure: FigureOptions, height: numb
 }
 
 /** The height of the playing figure's whole diagram in a column of text. */
-export function sequenceHeight(scene: Scene): number {
+export function sequenceHeight(scene: PosterMoment): number {
   const { run, story, t } = scene;
   const trace = traceOf(scene).readTo(story ? endOf(story).step : run.frame().header.headStep);
   const sequence = excerpt(sequenceOf(trace, story?.stops ?? [], scene), 0, MAX_ROWS, t);

@@ -1,7 +1,7 @@
 import { mainViolation } from '../../analysis/cluster/invariants.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import { rulesEverOff } from '../../store/queries/modified.js';
-import type { Scene } from './view.js';
+import type { PosterMoment } from './view.js';
 
 export interface Badge {
   name: 'rule' | 'modified' | 'violated';
@@ -9,7 +9,7 @@ export interface Badge {
 }
 
 /** Says that the run is not Raft as published, and which property it has violated. */
-export function statusOf({ run, t }: Scene, { compare }: FigureOptions): Badge[] {
+export function statusOf({ run, t }: PosterMoment, { compare }: FigureOptions): Badge[] {
   const { rule: about, breaks } = run.experiment;
   const rule = compare && run.rules().find(({ name }) => name === about);
   const rulesOff = rulesEverOff(run).length;

@@ -7,7 +7,7 @@ import type { Sequence } from '../../views/sequence/sequence.js';
 import { LIGHT } from './colours.js';
 
 /** A run at the moment that is drawn. */
-export interface Scene {
+export interface PosterMoment {
   run: Run;
   /** One of a picture's panels, which follows that of the previous caption. */
   isPanel?: boolean;

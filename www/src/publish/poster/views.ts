@@ -15,7 +15,7 @@ import { drawRing } from './ring/ring.js';
 import { pictureRows, posterRows } from './rows.js';
 import { drawSequence, hasSequence } from './sequence.js';
 import { statusOf } from './status.js';
-import type { Scene } from './view.js';
+import type { PosterMoment } from './view.js';
 
 /** Half of a column of text, or the whole of a phone's screen. */
 export const WIDTH = 330;
@@ -41,7 +41,7 @@ export interface View extends Block {
   stacked?: Block | undefined;
 }
 
-function contentOf({ run, room }: Scene, figure: FigureOptions) {
+function contentOf({ run, room }: PosterMoment, figure: FigureOptions) {
   const views = viewsIn(figure.show).filter((view) => view !== 'caption');
   const hasDiagram = views.includes('diagram') && can(run, 'events');
   const hasRows = views.includes('rows');
@@ -62,7 +62,7 @@ function contentOf({ run, room }: Scene, figure: FigureOptions) {
 }
 
 /** Names each view that only a playing figure has, and what these scenes show in its place. */
-export function viewWarnings(scenes: Iterable<Scene>, figure: FigureOptions): PictureProblem[] {
+export function viewWarnings(scenes: Iterable<PosterMoment>, figure: FigureOptions): PictureProblem[] {
   const undrawn = viewsIn(figure.show).filter((view) => !DRAWN_VIEWS.includes(view));
   if (undrawn.length === 0) return [];
   const contents = Array.from(scenes, (scene) => ({
@@ -80,7 +80,7 @@ export function viewWarnings(scenes: Iterable<Scene>, figure: FigureOptions): Pi
 
 /** What there is to draw. `side` has the logs and the facts that go with them. */
 export function paintersOf(
-  scene: Scene,
+  scene: PosterMoment,
   figure: FigureOptions,
 ): Record<'rows' | 'ring' | 'side' | 'diagram' | 'sequence', Painter[]> {
   const { run, story } = scene;
@@ -116,7 +116,7 @@ export function paintersOf(
 export type ViewHeights = Record<'ring' | 'logs' | 'sequence', number> & { rows?: RowsRoom & { hasDrawing: boolean } };
 
 /** Each view is drawn in the size that it has in the figure, so that nothing moves when the figure takes over. */
-export function viewsOf(scene: Scene, figure: FigureOptions, heights: ViewHeights): View[] {
+export function viewsOf(scene: PosterMoment, figure: FigureOptions, heights: ViewHeights): View[] {
   const { ring, side, diagram } = paintersOf(scene, figure);
   if (heights.rows) return [rowsView(scene, figure, heights.rows, [...side, ...diagram])];
   const shown = viewsIn(figure.show);
@@ -142,7 +142,7 @@ export function viewsOf(scene: Scene, figure: FigureOptions, heights: ViewHeight
 
 /** The rows have the whole width, so any other views are below them. */
 function rowsView(
-  scene: Scene,
+  scene: PosterMoment,
   figure: FigureOptions,
   room: NonNullable<ViewHeights['rows']>,
   others: Painter[],

@@ -1,5 +1,5 @@
 import type { Action, ContrastServer, Design } from '../../analysis/index.js';
-import type { DesignLabels } from '../../analysis/stage-facts.js';
+import type { DesignLabels } from '../../analysis/ring-facts.js';
 import type { BaselineRun } from '../../engine/baseline-run.js';
 import type { ContrastWords } from '../../i18n/en/contrast.js';
 

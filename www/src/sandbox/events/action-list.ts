@@ -42,7 +42,7 @@ export class ActionList {
       return { key: at, at, item: guard([row, row.told, place], () => this.#actionRow(row, place)) };
     });
     // After a switch, the row that leads back has the same key, and so keeps the focus.
-    const forks = forksOf(store.workbench.branches.list(run)).map(([branch, at], i, all) => ({
+    const forks = forksOf(store.liveStore.branches.list(run)).map(([branch, at], i, all) => ({
       key: `${at} ${all.slice(0, i).filter(([, other]) => other === at).length}`,
       at,
       item: this.#branchRow(branch),

@@ -1,6 +1,6 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { type Action, type Frame, isSpare } from '../../analysis/index.js';
-import { type LinkQualities, type LinkQuality, NO_FACTS, qualityOf } from '../../analysis/stage-facts.js';
+import { type LinkQualities, type LinkQuality, NO_FACTS, qualityOf } from '../../analysis/ring-facts.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';

@@ -13,11 +13,11 @@ import untaught from '../../figure/untaught.css?inline';
 import { loadStrings, type Strings } from '../../i18n/index.js';
 import { hasCaptions } from '../../scenario/presentation/caption.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
-import type { Kit, Look, Panels } from '../../shell/look.js';
+import type { LoadedCode, PanelLayout, Panels } from '../../shell/panel-layout.js';
 import { createPanels, type PanelName, type PanelSet } from '../../shell/registry.js';
 import type { Shell } from '../../shell/shell.js';
 import { playOnSpace } from '../../shell/space-key.js';
-import { Workbench } from '../../store/live/workbench.js';
+import { LiveStore } from '../../store/live/live-store.js';
 import { isInSandbox } from '../../store/queries/sandbox.js';
 import type { Store } from '../../store/store.js';
 import { layoutOf } from '../../store/tabs.js';
@@ -50,7 +50,7 @@ import { PANELS } from './lazy-panels.js';
 import { revealOpenedTabs, revealPanels } from './reveal.js';
 import sandbox from './sandbox.css?inline';
 
-export { createPlayground } from '../../figure/layout/playground.js';
+export { mountApp } from '../../figure/layout/mounted-app.js';
 
 /** The stage in this set has menus and a legend, unlike that of a recorded figure. */
 const ALL_PANELS: PanelSet<Strings> = {
@@ -75,11 +75,11 @@ const LAYOUTS = {
   lab: ['title', 'scenario', 'transport'],
 } satisfies Record<string, PanelName[]>;
 
-export async function loadKit(language: string): Promise<Kit> {
+export async function loadCode(language: string): Promise<LoadedCode> {
   const strings = await loadStrings(language);
   return {
     t: strings,
-    Workbench,
+    LiveStore,
     look(store, figure) {
       const t = store.named(strings);
       if (figure) return fullFigureLook(store, figure, t);
@@ -88,7 +88,7 @@ export async function loadKit(language: string): Promise<Kit> {
         onMount(shell, container) {
           mountFrame(shell, container);
           deferDebuggedCommands(store, shell, container);
-          new FileDrop(container, t.dropHere, (files) => void store.workbench.stack.openFile(files));
+          new FileDrop(container, t.dropHere, (files) => void store.liveStore.stack.openFile(files));
           // A job that is running announces its result even while its panel is closed.
           for (const name of Object.keys(PANELS) as PanelName[]) if (store.panels.hasJob(name)) void shell.mount(name);
         },
@@ -126,14 +126,19 @@ export const allStyles = (): CSSStyleSheet =>
   });
 
 /** A figure that can show every view. */
-export function fullFigureLook<T extends Strings>(store: Store, figure: FigureOptions, t: T, own?: PanelSet<T>): Look {
+export function fullFigureLook<T extends Strings>(
+  store: Store,
+  figure: FigureOptions,
+  t: T,
+  own?: PanelSet<T>,
+): PanelLayout {
   const look = figureLook(store, figure, t, allPanels(t, own), allStyles());
   return figure.hasTabs ? lessonLook(look, store, figure, t) : look;
 }
 
 /** The Sandbox and the Lab. `main` names the panels besides the tabs. */
-export function applicationLook(store: Store, t: Strings, panels: Panels, main: () => PanelName[]): Look {
-  const { state, workbench } = store;
+export function applicationLook(store: Store, t: Strings, panels: Panels, main: () => PanelName[]): PanelLayout {
+  const { state, liveStore } = store;
   /** These are computed signals, so that the frame is not redrawn at every step. */
   const servers = computed(() => store.run?.frame().servers.filter((server) => !isSpare(server)).length ?? 0);
   const isCaptioned = computed(() => store.run !== null && hasCaptions(store.summary.scenario));
@@ -167,8 +172,8 @@ export function applicationLook(store: Store, t: Strings, panels: Panels, main: 
         hasCluster: store.cluster !== null,
         isEmbedded: isEmbedded(),
         hasActed: hasActed.value,
-        offer: workbench.stack.recent?.offer,
-        warning: workbench.stack.sessions?.warning,
+        offer: liveStore.stack.recent?.offer,
+        warning: liveStore.stack.sessions?.warning,
       }),
     visible: () => [
       ...main(),
@@ -177,7 +182,7 @@ export function applicationLook(store: Store, t: Strings, panels: Panels, main: 
       hasRoomForDrawing() && (state.focus !== null || hasDrawing(state)) && 'drawing',
       state.tab,
       state.tab === 'events' && state.asksWhy && 'why',
-      workbench.author.isRecording && state.tab !== 'author' && 'recording',
+      liveStore.author.isRecording && state.tab !== 'author' && 'recording',
       state.sharing && 'share',
       state.uncopied !== null && 'uncopied',
       state.help && 'help',

@@ -2,11 +2,11 @@
 
 import { computed, signal } from '@preact/signals-core';
 import type { BaselineRun } from '../../engine/baseline-run.js';
-import { Playground, type PlaygroundOptions } from '../../figure/layout/playground.js';
+import { MountedApp, type MountOptions } from '../../figure/layout/mounted-app.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
-import type { Kit } from '../../shell/look.js';
+import type { LoadedCode } from '../../shell/panel-layout.js';
 import type { PanelName } from '../../shell/registry.js';
-import { Workbench } from '../../store/live/workbench.js';
+import { LiveStore } from '../../store/live/live-store.js';
 import { openBaseline } from '../../store/sources/contrast-source.js';
 import type { Mount } from '../../ui/panel.js';
 import { sheetOf } from '../../ui/sheet.js';
@@ -33,13 +33,13 @@ const PANELS = {
 /** The panels besides the tabs. */
 const MAIN: PanelName[] = ['title', 'scenario', 'toolbar', 'stage', 'history', 'transport', 'status'];
 
-export async function loadKit(language: string): Promise<Kit> {
+export async function loadCode(language: string): Promise<LoadedCode> {
   const shared = await loadStrings(language);
   const [words, baseline] = await Promise.all([withPanelWords(shared), shared.contrast()]);
   const strings: BaselineStrings = { ...words, baseline };
   return {
     t: strings,
-    Workbench,
+    LiveStore,
     look(store, figure, root) {
       const t = store.named(strings);
       if (figure) return fullFigureLook(store, figure, t, PANELS);
@@ -65,7 +65,7 @@ export async function loadKit(language: string): Promise<Kit> {
   };
 }
 
-export function createPlayground(root: ShadowRoot, kit: Kit, options: PlaygroundOptions): Playground {
+export function mountApp(root: ShadowRoot, loadedCode: LoadedCode, options: MountOptions): MountedApp {
   root.adoptedStyleSheets = [sheetOf(css)];
-  return new Playground(root, kit, { ...options, open: openBaseline });
+  return new MountedApp(root, loadedCode, { ...options, open: openBaseline });
 }

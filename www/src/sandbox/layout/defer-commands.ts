@@ -19,7 +19,7 @@ const STEPPING: readonly Command['name'][] = [
 export function deferDebuggedCommands(store: Store, shell: Shell, container: HTMLElement): void {
   const defer = (event: Event): void => {
     const command = (event as CustomEvent<Command>).detail;
-    if (!store.workbench.breakpoints.pausesDebugger || !STEPPING.includes(command.name)) return;
+    if (!store.liveStore.breakpoints.pausesDebugger || !STEPPING.includes(command.name)) return;
     event.stopImmediatePropagation();
     const { run } = store;
     setTimeout(() => store.run === run && shell.dispatch(command));

@@ -1,12 +1,12 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { banner } from '../../figure/layout/figure-frame.js';
 import type { Strings } from '../../i18n/index.js';
-import type { FrameProps } from '../../shell/look.js';
+import type { FrameProps } from '../../shell/panel-layout.js';
 import type { PanelName } from '../../shell/registry.js';
 import type { Command } from '../../store/commands/commands.js';
 import type { Offer } from '../../store/session/recent-runs.js';
 import type { StorageProblem } from '../../store/session/storage-warning.js';
-import { type Layout, layoutOf, TABS, type Tab, tabsOf } from '../../store/tabs.js';
+import { layoutOf, TABS, type Tab, type TabSet, tabsOf } from '../../store/tabs.js';
 import { actionIcon } from '../../ui/action-icons.js';
 import { backLabel } from '../../ui/back-label.js';
 import { noticeContent } from '../../ui/notice.js';
@@ -145,7 +145,7 @@ function cornerButtons({ t, state, run, dispatch }: Props): TemplateResult {
   const on = (command: Command) => () => dispatch(command);
   const hasLab = tabsOf(run, 'lab').length > 0;
   const other = layoutOf(state.tab) === 'lab' ? 'sandbox' : 'lab';
-  const layoutButton = (layout: Layout) =>
+  const layoutButton = (layout: TabSet) =>
     html`<button type="button" data-layout=${layout} aria-pressed=${layoutOf(state.tab) === layout} @click=${on({ name: 'showLayout', detail: layout })}>${t.layouts[layout]}</button>`;
   return html`
     <div class="group corner">

@@ -85,7 +85,7 @@ export class StepLine {
     const { cluster, player, loader, state } = this.#context.store;
     if (!cluster) return;
     const { branch, step } = cluster.frame().header;
-    const hit = loader.workbench?.breakpoints.latest(cluster);
+    const hit = loader.liveStore?.breakpoints.latest(cluster);
     state.arrival.follow({ branch, step }, player?.playing ?? false, hit?.step === step && hit.branch === branch);
   }
 

@@ -42,7 +42,7 @@ export const mount: Mount = (context) => {
     const { home } = store.state;
     const [link, builder, embed] = await Promise.all([
       home && addressOf(cluster, store, home),
-      home && postUrl(cluster, home, store.workbench.stack.recent?.idOf(cluster)),
+      home && postUrl(cluster, home, store.liveStore.stack.recent?.idOf(cluster)),
       embedOf(cluster),
     ]);
     return { link, builder, embed };
@@ -59,7 +59,7 @@ export const mount: Mount = (context) => {
       store.state.selection,
       store.state.home,
       store.state.arrival.isStepped,
-      store.workbench.branches.list(cluster),
+      store.liveStore.branches.list(cluster),
     ]);
     if (isMakingLink || (made?.cluster === cluster && made.key === key)) return;
     isMakingLink = true;

@@ -1,6 +1,6 @@
 import { html, render, type TemplateResult } from 'lit';
 import type { Frame, Marker, Scenario } from '../../analysis/index.js';
-import { usualQuality } from '../../analysis/stage-facts.js';
+import { usualQuality } from '../../analysis/ring-facts.js';
 import { View } from '../../ui/view.js';
 
 export interface NetworkState {

@@ -19,7 +19,7 @@ export const mount: Mount = (context) => {
 
   function runToLeader(cluster: Cluster): void {
     if (store.cluster !== cluster) return;
-    store.workbench.breakpoints.move(cluster, () => cluster.runUntil({ type: 'leader' }, { maxSteps: ELECTION_STEPS }));
+    store.liveStore.breakpoints.move(cluster, () => cluster.runUntil({ type: 'leader' }, { maxSteps: ELECTION_STEPS }));
     store.changed();
   }
 

@@ -2,9 +2,9 @@ import { scaleLinear } from 'd3-scale';
 import type { MarkKind } from '../../analysis/events/timeline-marks.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import type { Picture } from '../../ui/graphics/caption.js';
+import { marksFromDom } from '../../ui/graphics/dom-to-marks.js';
 import { widthOf } from '../../ui/graphics/letters.js';
 import { type Mark, path, text } from '../../ui/graphics/marks.js';
-import { pictured } from '../../ui/graphics/portrait.js';
 import { screenScale } from '../../ui/screen-scale.js';
 
 const SIZE = 11;
@@ -18,7 +18,7 @@ const BELOW = 50;
 export function timelineFigure(scrubber: Element, t: PanelStrings): Picture | null {
   // The page shows elections and commits only on hover or focus.
   scrubber.classList.add('all-marks');
-  const picture = pictured(scrubber);
+  const picture = marksFromDom(scrubber);
   scrubber.classList.remove('all-marks');
   const track = scrubber.querySelector('.track');
   const seek = scrubber.querySelector<HTMLInputElement>('.seek');

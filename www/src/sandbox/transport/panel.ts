@@ -20,7 +20,7 @@ export function mount(context: PanelContext<Strings>): RunPanel {
       const { playing, speed, isSkippingIdle, stack } = store.state;
       const hasBranches = can(run, 'cluster');
       const { header } = run.frame();
-      const branches = hasBranches ? store.workbench.branches.list(run) : [];
+      const branches = hasBranches ? store.liveStore.branches.list(run) : [];
       view.update({
         ...header,
         playing,
@@ -31,7 +31,7 @@ export function mount(context: PanelContext<Strings>): RunPanel {
         wayBack: stack.length > 0 ? backLabel(stack, t) : null,
         isRequestWaiting: !playing && isRequestWaiting(store, run),
         markers: store.summary.markers,
-        memberTerms: store.loader.workbench?.termStarts(),
+        memberTerms: store.loader.liveStore?.termStarts(),
         commitsMs: run.commitTimes(commitWindowMs(header.endTimeMs)),
         branches: branches.map((branch) => ({ ...branch, name: t.branchTitle(branch.name) })),
       });

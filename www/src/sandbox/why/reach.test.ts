@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { PARTITION, sandboxAfter, WRITE } from '../../../testing/sandbox-steps.js';
 import { leaderOf } from '../../analysis/index.js';
-import { NO_FACTS } from '../../analysis/stage-facts.js';
+import { NO_FACTS } from '../../analysis/ring-facts.js';
 import type { Action, Cluster } from '../../engine.js';
 import { findingInEnglish } from '../../i18n/en/findings.js';
 import { findingInChinese } from '../../i18n/zh/findings.js';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
 import type { Finding } from '../../analysis/findings.js';
-import { NO_FACTS } from '../../analysis/stage-facts.js';
+import { NO_FACTS } from '../../analysis/ring-facts.js';
 import { Cluster, type ClusterConfig } from '../../engine.js';
 import { findings, readScene, remedies, since, stops } from './stalls.js';
 

@@ -19,7 +19,7 @@ import { unknownCommit } from '../../analysis/logs/unknown-commit.js';
 import { isUp } from '../../analysis/reach/connectivity.js';
 import { Reach } from '../../analysis/reach/reach.js';
 import { TOTAL_LOSS } from '../../analysis/reach/total-loss.js';
-import { type LinkQualities, qualityOf } from '../../analysis/stage-facts.js';
+import { type LinkQualities, qualityOf } from '../../analysis/ring-facts.js';
 import { ROLE, STATUS } from '../../engine/frame.js';
 import { holdsEveryLink } from '../../engine/links.js';
 import type { Run } from '../../engine/run.js';

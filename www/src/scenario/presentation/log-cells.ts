@@ -5,9 +5,9 @@ import { type Highlight, hasEntry, reveals } from './highlight.js';
 /** What each cell of the logs says, found from windows that begin at the same index. */
 
 /** Indexes that mean something to a server, or to the leader about it. */
-export type Mark = 'commit' | 'applied' | 'durable' | 'match' | 'next';
+export type IndexPointer = 'commit' | 'applied' | 'durable' | 'match' | 'next';
 
-export const LETTER: Record<Mark, string> = { commit: 'C', applied: 'A', durable: 'D', match: 'M', next: 'N' };
+export const LETTER: Record<IndexPointer, string> = { commit: 'C', applied: 'A', durable: 'D', match: 'M', next: 'N' };
 
 /** The marks that are shown as letters. */
 export const MARKS = ['applied', 'durable', 'match', 'next'] as const;
@@ -76,7 +76,7 @@ interface Place {
   /** The indexes that it covers in the window. */
   first: number;
   last: number;
-  marks: readonly Mark[];
+  marks: readonly IndexPointer[];
   overwritten?: Overwritten | undefined;
 }
 
@@ -165,7 +165,7 @@ export const markedIndexes = ({
   lastApplied,
   durableIndex,
   progress,
-}: Pick<LogRow, 'commitIndex' | 'lastApplied' | 'durableIndex' | 'progress'>): Record<Mark, number> => ({
+}: Pick<LogRow, 'commitIndex' | 'lastApplied' | 'durableIndex' | 'progress'>): Record<IndexPointer, number> => ({
   commit: commitIndex,
   applied: lastApplied,
   durable: durableIndex,
@@ -173,7 +173,7 @@ export const markedIndexes = ({
   next: progress?.nextIndex ?? 0,
 });
 
-function marksOf(row: LogRow, first: number, last: number): Mark[] {
+function marksOf(row: LogRow, first: number, last: number): IndexPointer[] {
   const at = markedIndexes(row);
   return (['commit', ...MARKS] as const).filter((mark) => first <= at[mark] && at[mark] <= last);
 }

@@ -8,7 +8,7 @@ import { ROLE, STATUS, TIMER } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { type GivenLogs, isGivenEntry } from '../../scenario/given-logs.js';
-import { LETTER, type Mark, type Overwritten } from '../../scenario/presentation/log-cells.js';
+import { type IndexPointer, LETTER, type Overwritten } from '../../scenario/presentation/log-cells.js';
 import { describeWindow } from '../../ui/logs/labels.js';
 import { languageIn } from '../../util/language.js';
 import { shorten } from '../../util/shorten.js';
@@ -25,7 +25,7 @@ export interface DrawnCell {
   index: number;
   is(look: 'committed' | 'safe' | 'volatile' | 'conflict' | 'destroyed'): boolean;
   overwritten: Overwritten['was'] | undefined;
-  marks: readonly Mark[];
+  marks: readonly IndexPointer[];
 }
 
 /** A longer command loses its middle. */

@@ -1,5 +1,5 @@
 import { can } from '../../engine/run.js';
-import { LETTER, type Mark, type Overwritten } from '../../scenario/presentation/log-cells.js';
+import { type IndexPointer, LETTER, type Overwritten } from '../../scenario/presentation/log-cells.js';
 import { whileAlive } from '../../store/failure.js';
 import type { Store } from '../../store/store.js';
 import { screenScale } from '../../ui/screen-scale.js';
@@ -156,6 +156,6 @@ function readCell(cell: Element, place: string): DrawnCell {
     index,
     is: (look) => cell.querySelector(`.entry.${look}`) !== null,
     overwritten: cell.querySelector<HTMLElement>('[data-was]')?.dataset.was as Overwritten['was'] | undefined,
-    marks: (Object.keys(LETTER) as Mark[]).filter((mark) => cell.querySelector(`.log-mark.${mark}`)),
+    marks: (Object.keys(LETTER) as IndexPointer[]).filter((mark) => cell.querySelector(`.log-mark.${mark}`)),
   };
 }

@@ -1,4 +1,4 @@
-import type { Place } from '../../analysis/algorithm/anchors.js';
+import type { SourceAnchor } from '../../analysis/algorithm/anchors.js';
 import type { HistoryFile } from '../../analysis/clients/history-file.js';
 import type { Preset } from '../../analysis/cluster/presets.js';
 import type { Action, Selection } from '../../analysis/index.js';
@@ -10,7 +10,7 @@ import type { MembershipGoal } from '../../analysis/membership-request.js';
 import type { Sheet } from '../../analysis/sandbox.js';
 import type { StagingMove } from '../../analysis/staging-move.js';
 import type { Selected } from '../selection.js';
-import type { Layout, Tab } from '../tabs.js';
+import type { Tab, TabSet } from '../tabs.js';
 import type { AuthorCommand } from './author-command.js';
 import type { FigureCommand } from './figure-command.js';
 import type { ShareCommand } from './share-command.js';
@@ -75,7 +75,7 @@ export interface Commands {
   /** Show why an event happened; `null` closes the explanation. */
   explain: number | null;
   /** Repeat a step in the browser's debugger. It stops at `place`, or else at the line that decided the event or the step. */
-  debug: { event: number; place?: Place | undefined } | { step: number };
+  debug: { event: number; place?: SourceAnchor | undefined } | { step: number };
   /** Show why something is as it is; `null` asks why nothing happens. */
   why: Selection | null;
   /** Servers picked for one side of a partition; `null` leaves the mode. */
@@ -119,7 +119,7 @@ export interface Commands {
   /** Open a tab, in whichever layout has it. */
   showPanel: Tab;
   /** Open the tab of a layout that was open last. */
-  showLayout: Layout;
+  showLayout: TabSet;
   /** Open or close the share dialog. */
   sharing: boolean;
   help: boolean;

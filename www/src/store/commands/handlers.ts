@@ -69,11 +69,11 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
 
   branch: paused(onCluster(({ run }, branch) => run.switchBranch(branch))),
   goTo: paused(onCluster(({ run }, { branch, step }) => run.switchBranch(branch, step))),
-  renameBranch: onCluster(({ store, run }, { branch, name }) => store.workbench.branches.rename(run, branch, name)),
-  deleteBranch: paused(onCluster(({ store, run }, branch) => store.workbench.branches.remove(run, branch))),
-  restoreBranch: onCluster(({ store, run }) => store.workbench.branches.restore(run)),
+  renameBranch: onCluster(({ store, run }, { branch, name }) => store.liveStore.branches.rename(run, branch, name)),
+  deleteBranch: paused(onCluster(({ store, run }, branch) => store.liveStore.branches.remove(run, branch))),
+  restoreBranch: onCluster(({ store, run }) => store.liveStore.branches.restore(run)),
 
-  breakpoint: onCluster(({ store }, command) => store.workbench.breakpoints.handle(command)),
+  breakpoint: onCluster(({ store }, command) => store.liveStore.breakpoints.handle(command)),
   runToNext: onCluster(runToBreakpoint),
 
   pick: needing('act', ({ store }, servers) => store.set({ picked: servers && new Set(servers), sheet: null })),
@@ -105,10 +105,10 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
     };
     if (!store.host.reflect?.('variant', variant)) void store.loader.again(source);
   }),
-  openScenario: (store, command) => void store.workbench.stack.openScenario(command),
-  openFiles: (store, files) => void store.workbench.stack.openFile(files),
+  openScenario: (store, command) => void store.liveStore.stack.openScenario(command),
+  openFiles: (store, files) => void store.liveStore.stack.openFile(files),
   historyFile: (store, historyFile) => store.set({ historyFile }),
-  back: (store) => store.workbench.stack.goBack(),
+  back: (store) => store.liveStore.stack.goBack(),
   closeBackNotice: (store) => store.set({ stack: store.state.stack.map((run) => ({ ...run, isNoticeClosed: true })) }),
 };
 
@@ -141,7 +141,7 @@ function askFor({ store, run, player }: Context, goal: MembershipGoal | null): v
   if (player.isFastForwarding) player.pause();
   store.state.undo.act(run, () => run.act(goalNote(goal)));
   // The other requests follow as the run is stepped or played.
-  store.workbench.operate();
+  store.liveStore.operate();
 }
 
 function addServer(context: Context): void {
@@ -167,29 +167,29 @@ function restartWith({ store, run }: Context, change: Commands['restartWith']): 
   else config.options = { ...config.options, ...change };
   // The rules carry over as they are now, so that a preset stays.
   config.rules = Object.fromEntries(store.summary.rules.filter(({ on }) => !on).map(({ name }) => [name, false]));
-  void store.workbench.stack.openScenario({ scenario, breaks: null, play: store.state.playing, replacedBy: 'restart' });
+  void store.liveStore.stack.openScenario({ scenario, breaks: null, play: store.state.playing, replacedBy: 'restart' });
 }
 
 export function sayForked({ store, run }: Context<Run>): void {
-  const branch = store.workbench.branches.current(run);
-  if (branch && store.surface.announcesForks) store.workbench.say((t) => t.forked(t.branchTitle(branch.name)));
+  const branch = store.liveStore.branches.current(run);
+  if (branch && store.surface.announcesForks) store.liveStore.say((t) => t.forked(t.branchTitle(branch.name)));
 }
 
 /** Runs to the next hit of a breakpoint. If there is none, returns to the step where it began. */
 function runToBreakpoint({ store, run, player }: Context, id: number | null): void {
   store.allowMore();
-  const isAimed = store.workbench.breakpoints.aim(id);
-  store.workbench.say((t) => (isAimed ? t.searching : t.noBreakpoint));
+  const isAimed = store.liveStore.breakpoints.aim(id);
+  store.liveStore.say((t) => (isAimed ? t.searching : t.noBreakpoint));
   if (!isAimed) return;
   const { branch, step: from, headStep } = run.frame().header;
   player.fastForward(undefined, (isDone) => {
     const { step } = run.frame().header;
-    if (step !== from && store.workbench.breakpoints.list(run).some(({ here }) => here)) return;
+    if (step !== from && store.liveStore.breakpoints.list(run).some(({ here }) => here)) return;
     // Undo takes back the steps that an interrupted search has added.
     if (!isDone && step > headStep) store.state.undo.add({ branch, step: headStep });
     // An interrupted search stays where it is, and so does one that found a violation.
     if (!isDone || run.violations().some((violation) => violation.step === step)) return store.say('');
     player.seek(from);
-    store.workbench.say((t) => t.notFound(step));
+    store.liveStore.say((t) => t.notFound(step));
   });
 }

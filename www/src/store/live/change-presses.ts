@@ -51,13 +51,13 @@ export class ChangePresses {
 }
 
 function finish(context: Context, quiet: QuietPeriod | null): void {
-  if (quiet) context.store.workbench.say((t) => t.toolbar.settled(quiet.ms / 1_000, quiet.hasIgnored));
+  if (quiet) context.store.liveStore.say((t) => t.toolbar.settled(quiet.ms / 1_000, quiet.hasIgnored));
   else stepToChange(context, 1, lookAheadMs(context.run));
 }
 
 /** A copy has no Auto traffic, membership goal or breakpoints, and a script may wait for longer than the look-ahead. */
 function isPredictable({ store, run }: Context): boolean {
-  const { breakpoints } = store.workbench;
+  const { breakpoints } = store.liveStore;
   const hasBreakpoints = breakpoints.stopsInRust || breakpoints.list(run).some(({ enabled }) => enabled);
   const isScripted = run.scriptPosition() < (run.experiment.script?.length ?? 0);
   const isDriven = store.state.traffic || store.goal !== null || isScripted;

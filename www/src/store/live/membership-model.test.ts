@@ -78,7 +78,7 @@ class User {
   }
 
   get #menu(): number[] {
-    return this.store.workbench.branches.list(runOf(this.store)).map(({ id }) => id);
+    return this.store.liveStore.branches.list(runOf(this.store)).map(({ id }) => id);
   }
 
   /** A new branch has the moves of its parent up to the fork. */

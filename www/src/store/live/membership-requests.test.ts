@@ -14,7 +14,7 @@ import { leaderOf } from '../../analysis/index.js';
 import { goalNote } from '../../analysis/membership-request.js';
 import { Cluster } from '../../engine.js';
 import { COMMANDS } from '../commands/handlers.js';
-import { NO_MARKUP } from '../host.js';
+import { NO_MARKUP } from '../page-services.js';
 import type { Store } from '../store.js';
 import { SURFACES } from '../surface.js';
 

@@ -26,12 +26,12 @@ function skipToChange(context: Context, limitMs?: number): void {
   const passedMs = Math.round(run.frame().header.timeMs - timeMs);
   // Any other campaign would have been a stop.
   const hasIgnored = run.lastEvents({ since, kinds: ['becomePreCandidate', 'becomeCandidate'] }).length > 0;
-  store.workbench.say((t) => t.toolbar[hasIgnored ? 'onlyIgnoredCampaigns' : 'noChange'](passedMs));
+  store.liveStore.say((t) => t.toolbar[hasIgnored ? 'onlyIgnoredCampaigns' : 'noChange'](passedMs));
 }
 
 function previousStop(context: Context): number {
   const { store, run } = context;
-  let low = Math.max(findPreviousChange(run), store.workbench.breakpoints.previousHitStep(run));
+  let low = Math.max(findPreviousChange(run), store.liveStore.breakpoints.previousHitStep(run));
   let high = Math.max(0, run.frame().header.step - 1);
   // If the caption of the step before began later than that, a binary search finds its first step.
   const caption = captionAt(context, high);

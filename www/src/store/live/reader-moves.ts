@@ -26,9 +26,9 @@ const MAX_BRANCHES = 50;
 /** Downloads everything that a move needs. */
 export async function loadEngine(hasButtons: boolean) {
   const buttonCode = hasButtons ? import('../playback/press-buttons.js') : undefined;
-  const code = loadModule(Promise.all([import('../playback/moves.js'), import('./workbench.js'), buttonCode]));
-  const [[moves, { Workbench }, buttons]] = await Promise.all([code, completeEngine()]);
-  return { ...moves, Workbench, buttons };
+  const code = loadModule(Promise.all([import('../playback/moves.js'), import('./live-store.js'), buttonCode]));
+  const [[moves, { LiveStore }, buttons]] = await Promise.all([code, completeEngine()]);
+  return { ...moves, LiveStore, buttons };
 }
 
 export class ReaderMoves {
@@ -189,14 +189,14 @@ export class ReaderMoves {
     store.player?.pause();
     this.hasFailed.value = false;
     try {
-      const { MovePlayback, narrate, takeOver, Workbench, buttons } = await loadEngine(this.buttons.length > 0);
+      const { MovePlayback, narrate, takeOver, LiveStore, buttons } = await loadEngine(this.buttons.length > 0);
       if (generation !== this.#generation || !store.run) return;
       const presses = buttons?.compileButtons(this.#script()) ?? [];
       const cluster = await takeOver(store.run);
       const { run, playback } = store;
       if (generation !== this.#generation || !run) return cluster.dispose();
       const original: Original = this.#current?.original ?? { run, playback: playback as Playback };
-      store.loader.createWorkbench(Workbench);
+      store.loader.createLiveStore(LiveStore);
       const allowed = parseAllow(this.#attribute('allow') ?? '');
       this.#playback = new MovePlayback(store, cluster, original, {
         presses,

@@ -26,7 +26,7 @@ export function makeMove(store: Store, { crashesLeader, ...move }: Commands['sta
     if (crashed) run.crash(crashed);
     return stageMove(run, move);
   };
-  const { breakpoints } = store.workbench;
+  const { breakpoints } = store.liveStore;
   const isDebugged = breakpoints.stopsInRust;
   const recorded = breakpoints.move(run, () => undo.act(run, record));
   store.say('');

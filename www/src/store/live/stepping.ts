@@ -21,7 +21,7 @@ export function stepOnce(context: Context<Run>, direction: 1 | -1): void {
   const skips = isInSandbox(store);
   if (direction < 0) player.stepBack(skips ? distanceBack(context) : 1);
   else if (skips) skipForward(context);
-  else store.workbench.stepOrOperate();
+  else store.liveStore.stepOrOperate();
 }
 
 function distanceBack(context: Context<Run>): number {
@@ -38,12 +38,12 @@ function skipForward(context: Context<Run>): void {
 
 /** Takes one step, and returns whether another may follow. */
 export function stepForward({ store, run }: Context<Run>): boolean {
-  const { workbench } = store;
+  const { liveStore } = store;
   if (!store.state.traffic && isOnlySparesDue(run)) {
-    workbench.say((t) => t.toolbar.nothingDue);
+    liveStore.say((t) => t.toolbar.nothingDue);
     return false;
   }
-  return workbench.stepOrOperate() && !workbench.breakpoints.isInterrupted;
+  return liveStore.stepOrOperate() && !liveStore.breakpoints.isInterrupted;
 }
 
 /** Whether a step shows something, begins a caption, or has hit a breakpoint. A violation is a visible event. */
@@ -51,7 +51,7 @@ const isStop = (context: Context<Run>, step: number): boolean =>
   isHit(context, step) || isVisibleStep(context.run, step) || captionAt(context, step - 1) !== captionAt(context, step);
 
 export function isHit({ store, run }: Context<Run>, step: number): boolean {
-  const hit = store.cluster && store.workbench.breakpoints.latest(store.cluster);
+  const hit = store.cluster && store.liveStore.breakpoints.latest(store.cluster);
   return hit?.step === step && hit.branch === run.frame().header.branch;
 }
 

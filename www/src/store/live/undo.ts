@@ -8,8 +8,8 @@ import type { Change } from '../runs/undo-stack.js';
 
 export function undo(context: Context): void {
   const { store, run } = context;
-  const change = store.state.undo.undo(run, store.workbench.branches);
-  store.workbench.say((t) => (change ? t.undone : t.nothingToUndo));
+  const change = store.state.undo.undo(run, store.liveStore.branches);
+  store.liveStore.say((t) => (change ? t.undone : t.nothingToUndo));
   if (!change) return;
   resumeStoredGoal(context, change);
   const leftAt = stepThatLeftStory(context);
@@ -20,8 +20,8 @@ export function undo(context: Context): void {
 
 export function redo(context: Context): void {
   const { store, run } = context;
-  const change = store.state.undo.redo(run, store.workbench.branches);
-  store.workbench.say((t) => (change ? t.redone : t.nothingToRedo));
+  const change = store.state.undo.redo(run, store.liveStore.branches);
+  store.liveStore.say((t) => (change ? t.redone : t.nothingToRedo));
   if (!change) return;
   resumeStoredGoal(context, change);
   moveStory(context, change, store.playback?.known?.leftAt ?? change.step);

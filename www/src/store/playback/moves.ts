@@ -81,7 +81,7 @@ export class MovePlayback extends Playback {
 
   /** Makes a move at the moment that is shown, and plays it. With `showsResult`, it goes to the end at once. */
   make(request: MoveRequest, showsResult: boolean): void {
-    const { breakpoints } = this.store.workbench;
+    const { breakpoints } = this.store.liveStore;
     // Playing a debugged move would hit its breakpoints again.
     breakpoints.move(this.#cluster, () => this.#make(request, showsResult || breakpoints.stopsInRust));
   }

@@ -99,7 +99,7 @@ export abstract class Playback {
    * ahead, or is wanted at once. A seek would skip the breakpoints in Rust, so with those, "at once" is playback at full speed.
    */
   playTo(number: number, isAtOnce = this.store.state.still): boolean {
-    if (isAtOnce && !this.store.loader.workbench?.breakpoints.stopsInRust) return false;
+    if (isAtOnce && !this.store.loader.liveStore?.breakpoints.stopsInRust) return false;
     const { story } = this;
     const { storyPlayer } = this.store;
     const stop = story?.stops.find((one) => one.number === number);

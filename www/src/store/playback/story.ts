@@ -3,7 +3,7 @@ import { displayOf } from '../../scenario/presentation/display.js';
 import { showsText } from '../../scenario/presentation/figure.js';
 import { restAfterSlowdown, slowdownBefore } from '../../scenario/presentation/pace.js';
 import { momentAt, type Stop, type Story } from '../../scenario/presentation/story.js';
-import { pictureKey } from '../story/story-pictures.js';
+import { pictureKey } from '../story/visible-state.js';
 import { Playback } from './playback.js';
 
 /** A figure whose script was run ahead. It rests at each caption, goes on past a violation, and stops at its end. */

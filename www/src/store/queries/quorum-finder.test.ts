@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
-import { sharedBy } from '../../analysis/stage-facts.js';
+import { sharedBy } from '../../analysis/ring-facts.js';
 import { Cluster, type ClusterConfig, ROLE } from '../../engine.js';
 import { QuorumFinder } from './quorum-finder.js';
 

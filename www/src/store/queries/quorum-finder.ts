@@ -6,7 +6,7 @@ import {
 } from '../../analysis/cluster/configurations.js';
 import { readMembership } from '../../analysis/cluster/membership.js';
 import type { EventView, Frame, Marker } from '../../analysis/index.js';
-import type { Commit, Election, Quorums } from '../../analysis/stage-facts.js';
+import type { Commit, Election, Quorums } from '../../analysis/ring-facts.js';
 import type { Run } from '../../engine/run.js';
 
 export interface EventSource {

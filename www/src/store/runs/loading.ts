@@ -1,8 +1,8 @@
 import type { Source } from '../sources/source.js';
-import { Requests, type RequestToken } from './requests.js';
+import { LatestWins, type RequestToken } from './latest-wins.js';
 
 /** Tracks the requests to open a run, and their sources. The run loader and the run stack share one instance. */
-export class Loading extends Requests {
+export class Loading extends LatestWins {
   /** Where the current run came from. */
   source: Source = {};
   /** What the page asked for. */

@@ -23,11 +23,11 @@ export class OpenRun {
 
   /** `breaks` names an invariant that the run is known to violate. */
   constructor(store: Store, run: Run, breaks?: string) {
-    const { workbench } = store.loader;
+    const { liveStore } = store.loader;
     this.#store = store;
     this.run = run;
-    workbench?.onRunOpened(run);
-    this.storyPlayer = new StoryPlayer(new PlayableRun(run, workbench?.breakpoints), pacedRun(run), {
+    liveStore?.onRunOpened(run);
+    this.storyPlayer = new StoryPlayer(new PlayableRun(run, liveStore?.breakpoints), pacedRun(run), {
       story: () => store.playback?.pace ?? null,
       isPlaying: () => store.state.playing,
       loops: () => store.playback?.loops ?? false,
@@ -40,7 +40,7 @@ export class OpenRun {
       onChange: (change) => (change === 'state' ? this.#onPlayerState() : this.#onSteps()),
       onError: (error) => store.fail(error),
       shouldStop: (how) => this.#shouldStop(how),
-      isDebugged: () => workbench?.breakpoints.pausesDebugger ?? false,
+      isDebugged: () => liveStore?.breakpoints.pausesDebugger ?? false,
     });
     this.monitor = new RunMonitor(run, () => store.t, store.host, breaks);
     this.summary = new RunSummary(run, () => store.loader.newQuorumFinder());
@@ -56,7 +56,7 @@ export class OpenRun {
   }
 
   #onSteps(): void {
-    this.#store.loader.workbench?.operate();
+    this.#store.loader.liveStore?.operate();
     this.#store.changed();
   }
 
@@ -75,7 +75,7 @@ export class OpenRun {
 
   #shouldStop(how: Going): boolean {
     const store = this.#store;
-    const { breakpoints } = store.loader.workbench ?? {};
+    const { breakpoints } = store.loader.liveStore ?? {};
     const hit = breakpoints?.take() ?? null;
     this.#hit = hit;
     // The monitor does not stop a story, which has its own end and continues past a violation.

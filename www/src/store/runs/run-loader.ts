@@ -2,7 +2,7 @@ import { can, type Run } from '../../engine/run.js';
 import { timeIn } from '../../scenario/presentation/story.js';
 import { pageError } from '../../scenario/reasons.js';
 import { loadModule } from '../failure.js';
-import type { Workbench } from '../live/workbench.js';
+import type { LiveStore } from '../live/live-store.js';
 import { PLAYBACK_COMMANDS } from '../playback-commands.js';
 import type { QuorumFinder } from '../queries/quorum-finder.js';
 import { selectionIn } from '../selection.js';
@@ -12,16 +12,16 @@ import type { Source } from '../sources/source.js';
 import type { Store } from '../store.js';
 import { newRunView, type RunView } from '../ui-state.js';
 import { arrivalFrom } from './arrival.js';
+import type { RequestToken } from './latest-wins.js';
 import { Loading } from './loading.js';
-import type { RequestToken } from './requests.js';
 
 /**
- * Opens runs, and decides when a recorded figure needs the engine. Switching to the engine is called going live. The workbench holds
+ * Opens runs, and decides when a recorded figure needs the engine. Switching to the engine is called going live. The live store holds
  * what only a live run has: the stack of replaced runs, and the session that stores them in the browser.
  */
 export class RunLoader {
   /** `undefined` in a recorded figure, until that needs the engine. */
-  workbench: Workbench | undefined;
+  liveStore: LiveStore | undefined;
   readonly #store: Store;
   readonly #loading = new Loading();
   /** Set once the engine has been requested. Unless that fails, no recorded run is opened in its place afterwards. */
@@ -40,7 +40,7 @@ export class RunLoader {
 
   /** The commands that the current run can carry out. */
   get commands(): typeof PLAYBACK_COMMANDS {
-    return (!this.#isRecordedOnly && this.workbench?.commands) || PLAYBACK_COMMANDS;
+    return (!this.#isRecordedOnly && this.liveStore?.commands) || PLAYBACK_COMMANDS;
   }
 
   /** Whether the current run is a recorded one that stands in for the engine. */
@@ -49,13 +49,13 @@ export class RunLoader {
     return run !== null && this.#loading.source.recorded !== undefined && !can(run, 'cluster');
   }
 
-  /** Makes the store's workbench, unless it has one. */
-  createWorkbench(WorkbenchClass: typeof Workbench): Workbench {
-    this.workbench ??= new WorkbenchClass(this.#store, this.#loading, {
+  /** Makes the store's live store, unless it has one. */
+  createLiveStore(LiveStoreClass: typeof LiveStore): LiveStore {
+    this.liveStore ??= new LiveStoreClass(this.#store, this.#loading, {
       open: (source) => this.#open(source),
       show: (run, source, view) => this.#show(run, source, view),
     });
-    return this.workbench;
+    return this.liveStore;
   }
 
   /** Whether a moment comes after the end of a recorded run, where only the engine can go. */
@@ -85,7 +85,7 @@ export class RunLoader {
 
   /** Returns `undefined` in a recorded figure, until `prepareQuorums` has loaded the code. */
   newQuorumFinder(): QuorumFinder | undefined {
-    return this.#QuorumFinder ? new this.#QuorumFinder() : this.workbench?.newQuorumFinder();
+    return this.#QuorumFinder ? new this.#QuorumFinder() : this.liveStore?.newQuorumFinder();
   }
 
   /**
@@ -131,15 +131,15 @@ export class RunLoader {
     if (open) return open(source);
     const openLive = async (given: Source) => {
       if (!hasEngine()) throw pageError('noEngine', {});
-      return (await this.#loadWorkbench()).openSource(given);
+      return (await this.#loadLiveStore()).openSource(given);
     };
     if (source.recorded === undefined || source.text !== undefined || source.file) return openLive(source);
     const { openRecordedFigure } = await loadModule(import('../sources/recorded-figure.js'));
     return openRecordedFigure(this.isLive ? { ...source, live: true } : source, markup.figure(), openLive);
   }
 
-  async #loadWorkbench(): Promise<Workbench> {
-    return this.workbench ?? this.createWorkbench((await loadModule(import('../live/workbench.js'))).Workbench);
+  async #loadLiveStore(): Promise<LiveStore> {
+    return this.liveStore ?? this.createLiveStore((await loadModule(import('../live/live-store.js'))).LiveStore);
   }
 
   /**
@@ -148,27 +148,27 @@ export class RunLoader {
    */
   async open(source: Source, keep: string | null): Promise<boolean> {
     this.#loading.origin = source;
-    if (keep !== null && !(await this.#store.workbench.stack.restore(keep, source))) return false;
+    if (keep !== null && !(await this.#store.liveStore.stack.restore(keep, source))) return false;
     const hasBegun = await this.#open(source);
     const { stack } = this.#store.state;
     const top = stack.at(-1);
     if (hasBegun && top) this.#store.set({ stack: stack.with(-1, { ...top, replacedBy: 'restart' }) });
-    if (hasBegun) this.workbench?.stack.sessions?.warnIfUnread();
+    if (hasBegun) this.liveStore?.stack.sessions?.warnIfUnread();
     return hasBegun;
   }
 
   reset(): void {
     // Some browsers do not request a failed module again until the page is reloaded.
-    if (this.workbench?.stack.sessions?.unrestored && !this.#store.run) location.reload();
+    if (this.liveStore?.stack.sessions?.unrestored && !this.#store.run) location.reload();
     else {
-      this.workbench?.stack.sessions?.forget();
+      this.liveStore?.stack.sessions?.forget();
       void this.again();
     }
   }
 
   /** Starts the current run again, optionally changed. */
   again(change: Partial<Source> = {}): Promise<boolean> {
-    const waiting = this.workbench?.stack.sessions?.unrestored;
+    const waiting = this.liveStore?.stack.sessions?.unrestored;
     if (waiting && !this.#store.run) return this.open(waiting.source, waiting.name);
     return this.#open({ ...this.#loading.restartSource, ...change });
   }
@@ -180,12 +180,12 @@ export class RunLoader {
 
   /** Schedules a write of the session. */
   scheduleSave(): void {
-    this.workbench?.stack.sessions?.scheduleSave();
+    this.liveStore?.stack.sessions?.scheduleSave();
   }
 
   dispose(): void {
     this.#loading.cancel();
-    this.workbench?.stack.dispose();
+    this.liveStore?.stack.dispose();
   }
 
   /** Begins a run. The current one stays until the new one is ready, and is stacked if the user has changed it. */
@@ -203,7 +203,7 @@ export class RunLoader {
         run.dispose();
         return false;
       }
-      store.close(store.surface.keepsEarlierRun && store.cluster !== null && store.workbench.stack.keepIfModified());
+      store.close(store.surface.keepsEarlierRun && store.cluster !== null && store.liveStore.stack.keepIfModified());
       this.#show(run, source, { ...newRunView(), arrival: arrivalFrom(link), ...(selection && { selection }) });
       return true;
     } catch (error) {
@@ -220,6 +220,6 @@ export class RunLoader {
   #show(run: Run, source: Source, view?: RunView): void {
     this.#loading.markShown(source);
     this.#store.open(run, view, source.breaks);
-    void this.workbench?.stack.sessions?.retry();
+    void this.liveStore?.stack.sessions?.retry();
   }
 }

@@ -4,7 +4,7 @@ import type { Hit } from '../../analysis/lab/breakpoints.js';
 import { can, type Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import type { MoveRequest } from '../../moves/offer.js';
-import type { Layout, Tab } from '../tabs.js';
+import type { Tab, TabSet } from '../tabs.js';
 
 /** The events of the element. Each detail is plain data. */
 export interface PlaygroundEvents {
@@ -16,7 +16,7 @@ export interface PlaygroundEvents {
   momentchange: { number: number; inStory: boolean };
   playingchange: { playing: boolean };
   move: { kind: MoveRequest['kind'] | 'reset'; count: number; label?: string };
-  viewchange: { layout: Layout; tab: Tab };
+  viewchange: { layout: TabSet; tab: Tab };
   challengechange: { id: string; moves: string; solved: boolean; helped: boolean; replayed: boolean };
   error: { code: string; message: string };
 }

@@ -93,8 +93,8 @@ export class RunStack {
     const store = this.#store;
     const [file] = files;
     if (!file) return;
-    if (files.length > 1) return store.workbench.say((t) => t.oneFile, true);
-    store.workbench.say((t) => t.opening(file.name));
+    if (files.length > 1) return store.liveStore.say((t) => t.oneFile, true);
+    store.liveStore.say((t) => t.opening(file.name));
     await this.#replace('file', async () => {
       const [{ openFile }, words] = await Promise.all([import('../sources/files.js'), withPanelWords(store.t)]);
       const opened = await openFile(file, words);
@@ -118,7 +118,7 @@ export class RunStack {
     this.#loader.show(previous.run, previous.source, previous.view);
     if (previous.tab) store.showTab(previous.tab);
     this.recent?.onReturn();
-    if (state.stack.length === 0) store.workbench.say((t) => t.runStack.isBack);
+    if (state.stack.length === 0) store.liveStore.say((t) => t.runStack.isBack);
   }
 
   /** The run that is shown, in the form in which it would be stacked. */
@@ -231,7 +231,7 @@ export class RunStack {
     if (!can(run, 'cluster')) return false;
     try {
       const branches = run.branches();
-      const marks = this.#store.workbench.author.marksOf(run);
+      const marks = this.#store.liveStore.author.marksOf(run);
       return branches.length > 1 || branches.some(({ actions }) => actions > 0) || marks.length > 0;
     } catch {
       return false;

@@ -1,6 +1,6 @@
 import type { Marker, OperationView, RuleView, Scenario, ViolationView } from '../../analysis/index.js';
 import { LinkHistory } from '../../analysis/reach/link-history.js';
-import { type RingFacts, usualQuality } from '../../analysis/stage-facts.js';
+import { type RingFacts, usualQuality } from '../../analysis/ring-facts.js';
 import type { Run } from '../../engine/run.js';
 import { Cache } from '../../util/cache.js';
 import { markersOf } from '../queries/marker-feed.js';

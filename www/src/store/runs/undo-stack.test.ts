@@ -9,7 +9,7 @@ import type { Store } from '../store.js';
 const crash = (store: Store, server: number) => COMMANDS.act(store, { type: 'crash', server });
 const undo = (store: Store) => COMMANDS.undo(store, undefined);
 const redo = (store: Store) => COMMANDS.redo(store, undefined);
-const menu = (store: Store) => store.workbench.branches.list(runOf(store));
+const menu = (store: Store) => store.liveStore.branches.list(runOf(store));
 const names = (store: Store) => menu(store).map(({ name, current }) => (current ? `[${name}]` : name));
 const crashed = (store: Store) =>
   runOf(store)

@@ -3,7 +3,7 @@ import type { Run } from '../../engine/run.js';
 import { withPanelWords } from '../../i18n/index.js';
 import type { AuthorNotes } from '../author-state.js';
 import { isLoadFailure, loadModule } from '../failure.js';
-import type { RequestToken } from '../runs/requests.js';
+import type { RequestToken } from '../runs/latest-wins.js';
 import type { Source } from '../sources/source.js';
 import type { Store } from '../store.js';
 import type { StackedRun } from '../ui-state.js';
@@ -91,7 +91,7 @@ export class SessionLoader {
 
   /** Restores the author's draft that was stored with a run of that list. */
   async replaceDraft(json: string): Promise<void> {
-    (await loadModule(import('./session-restore.js'))).replaceDraft(json, this.#store.workbench.author);
+    (await loadModule(import('./session-restore.js'))).replaceDraft(json, this.#store.liveStore.author);
     this.#recent?.onDraftRestored();
     this.#store.changed();
   }
@@ -126,7 +126,7 @@ export class SessionLoader {
   /** On the site, work is kept by the list of recent runs, which reports its own failures. */
   #updateWarning(): void {
     if (this.#recent) return;
-    const lacksList = this.#store.workbench.stack.loadingRecent !== undefined;
+    const lacksList = this.#store.liveStore.stack.loadingRecent !== undefined;
     const hasWork = () => untracked(() => this.#store.run !== null && this.#runs.isModified(this.#store.run));
     if (lacksList) this.warning.set('notLoaded', hasWork());
     else this.warning.set('refused', this.#isRefused && hasWork());
@@ -209,7 +209,7 @@ export class SessionLoader {
     if (this.#recent?.resumes) this.#recent.onReturn(originOf(session.origin));
     if (runs.isRestarted) this.#sayAboutSession('restarted');
     else if (session.playing && !store.state.still) store.play();
-    else store.workbench.say((t) => t.resumed);
+    else store.liveStore.say((t) => t.resumed);
     return true;
   }
 
@@ -219,7 +219,7 @@ export class SessionLoader {
     if (!this.#draft) return;
     try {
       const { restoreDraft } = await import('./session-restore.js');
-      restoreDraft(this.#draft, this.#store.workbench.author);
+      restoreDraft(this.#draft, this.#store.liveStore.author);
       this.#recent?.onDraftRestored();
       this.#draft = null;
       this.#store.changed();

@@ -1,9 +1,9 @@
+import { condition } from '../../engine/argument-checks.js';
 import * as is from '../../engine/arguments.js';
 import { can } from '../../engine/run.js';
-import { condition } from '../../engine/shapes.js';
 import { Cluster } from '../../engine.js';
 import { readDisplay, withDisplay } from '../../scenario/presentation/display.js';
-import type { Mark } from '../author-marks.js';
+import type { AuthorMark } from '../author-marks.js';
 import type { AuthorNotes, AuthorState } from '../author-state.js';
 import { MAX_BREAKPOINTS } from '../breakpoints.js';
 import { isLoadFailure } from '../failure.js';
@@ -35,7 +35,7 @@ const branchNotes = objectWith<BranchNotes>(
   },
   ['names', 'deletions'],
 );
-const mark = objectWith<Mark>(
+const mark = objectWith<AuthorMark>(
   { branch: count, step: count, timeMs: amount, caption: words, expect: condition, expectOff: condition },
   ['branch', 'step', 'timeMs'],
 );
@@ -74,9 +74,9 @@ export async function restore({ runs, ...session }: Session, store: Store): Prom
       store.set({ speed: session.speed > 0 ? session.speed : store.state.speed, quorums: session.quorums === true });
       // Sessions of older versions may name `why`, a tab for explanations that is now part of Events.
       store.showTab(findTab(session.panel) ?? (session.panel === 'why' ? 'events' : 'inspect'));
-      store.workbench.breakpoints.onRunOpened(shown.run);
+      store.liveStore.breakpoints.onRunOpened(shown.run);
     }
-    if (isShown || isEmpty(store.workbench.author)) restoreWork(session, store, isShown && !isRestarted);
+    if (isShown || isEmpty(store.liveStore.author)) restoreWork(session, store, isShown && !isRestarted);
   };
   return { shown, stack, isRestarted, apply };
 }
@@ -100,16 +100,16 @@ export function replaceDraft(json: string, state: AuthorState): void {
 
 /** Restores the author's draft and the breakpoints. Hit counts hold only for the run in which they were counted. */
 function restoreWork(session: Omit<Session, 'runs'>, store: Store, withHits: boolean): void {
-  const { draft, text, isRecording } = validOr(author, session.author, store.workbench.author.notes());
-  Object.assign(store.workbench.author, { draft, text, isRecording });
+  const { draft, text, isRecording } = validOr(author, session.author, store.liveStore.author.notes());
+  Object.assign(store.liveStore.author, { draft, text, isRecording });
   for (const breakpoint of validOr(
     is.list(objectWith<StoredBreakpoint>({}), MAX_BREAKPOINTS),
     session.breakpoints,
     [],
   )) {
     try {
-      const id = store.workbench.breakpoints.add(breakpoint.when, withHits ? validOr(count, breakpoint.hits, 0) : 0);
-      store.workbench.breakpoints.enable(id, breakpoint.enabled === true);
+      const id = store.liveStore.breakpoints.add(breakpoint.when, withHits ? validOr(count, breakpoint.hits, 0) : 0);
+      store.liveStore.breakpoints.enable(id, breakpoint.enabled === true);
     } catch {
       // A damaged breakpoint is left out.
     }
@@ -128,16 +128,16 @@ export async function openStoredRun(kept: StoredRun, store: Store): Promise<Stac
     const run = loaded ?? (await openSource(from));
     const { servers } = run.frame().header;
     const selected = orNull(selection(servers));
-    store.workbench.branches.recall(run, validOr(branchNotes, kept.notes, { names: [], deletions: [] }));
-    store.workbench.author.setMarks(run, validOr(marks, kept.marks, []));
-    store.workbench.stack.recent?.recall(run, kept.recent);
+    store.liveStore.branches.recall(run, validOr(branchNotes, kept.notes, { names: [], deletions: [] }));
+    store.liveStore.author.setMarks(run, validOr(marks, kept.marks, []));
+    store.liveStore.stack.recent?.recall(run, kept.recent);
     const view = {
       focus: null,
       picked: null,
       selection: validOr(selected, kept.selection, null),
       explained: validOr(event, kept.explained, null),
       subject: validOr(selected, kept.subject, null),
-      undo: loaded ? restoreUndo(kept, loaded, store.workbench.branches) : new UndoStack(),
+      undo: loaded ? restoreUndo(kept, loaded, store.liveStore.branches) : new UndoStack(),
       arrival: new Arrival({ isStepped: kept.isStepped === true }),
       goals: validOr(goals, kept.goals, []),
     };

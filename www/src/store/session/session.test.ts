@@ -6,8 +6,8 @@ import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { Transcript } from '../../engine/formats/transcript.js';
 import { Cluster } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
-import { NO_MARKUP } from '../host.js';
-import { Workbench } from '../live/workbench.js';
+import { LiveStore } from '../live/live-store.js';
+import { NO_MARKUP } from '../page-services.js';
 import { Store } from '../store.js';
 import { newRunView } from '../ui-state.js';
 import { buildSession, MAX_SESSION, type Session } from './session.js';
@@ -23,7 +23,7 @@ const host = {
 
 function newStore(stack: Awaited<ReturnType<typeof stacked>>[] = []) {
   const store = new Store(en, host, { stack });
-  store.loader.createWorkbench(Workbench);
+  store.loader.createLiveStore(LiveStore);
   return store;
 }
 
@@ -86,8 +86,8 @@ test('only the damaged fields of a stored run are dropped', async () => {
   const again = await restore(damaged as unknown as Session, its);
   expect(again?.stack).toEqual([]);
   expect(again?.shown).toMatchObject({ view: { selection: null, explained: null, subject: null } });
-  expect(its.workbench.author.draft).toBeNull();
-  expect(again && its.workbench.branches.list(again.shown.run).map(({ name }) => name)).toEqual(['main']);
+  expect(its.liveStore.author.draft).toBeNull();
+  expect(again && its.liveStore.branches.list(again.shown.run).map(({ name }) => name)).toEqual(['main']);
 });
 
 test('every built-in scenario passes the validation of stored scenarios', () => {

@@ -3,7 +3,7 @@ import type { BreakWhen } from '../../analysis/lab/breakpoints.js';
 import { type Packed, sizeOf } from '../../engine/formats/transcript.js';
 import { can, type Run } from '../../engine/run.js';
 import { type Display, displayOf } from '../../scenario/presentation/display.js';
-import type { Mark } from '../author-marks.js';
+import type { AuthorMark } from '../author-marks.js';
 import type { AuthorNotes } from '../author-state.js';
 import type { StoredGoal } from '../live/stored-goals.js';
 import type { Notes } from '../panel-state.js';
@@ -21,7 +21,7 @@ export interface StoredRun {
   notes: BranchNotes;
   display?: Display;
   /** The author's captions and expectations. */
-  marks?: Mark[];
+  marks?: AuthorMark[];
   undo?: UndoNotes;
   /** The undo stack of release 0.1.17 or earlier. */
   trail?: unknown;
@@ -77,7 +77,7 @@ export const MAX_SESSION = 16_000_000;
  */
 export function buildSession(store: Store, origin: Source, shown: StackedRun): { session: Session; tooLong: Run[] } {
   const { state, panels } = store;
-  const { breakpoints, author } = store.workbench;
+  const { breakpoints, author } = store.liveStore;
   const tooLong: Run[] = [];
   let room = MAX_SESSION;
   const storeIfItFits = (stacked: StackedRun, replacedBy: StackedRun['replacedBy'] | null): StoredRun[] => {
@@ -149,7 +149,7 @@ export function storedRunOf(stacked: StackedRun, store: Store): StoredRun | null
 function toStoredRun(
   { run, source, view }: StackedRun,
   replacedBy: StackedRun['replacedBy'] | null,
-  { workbench: { branches, author, stack } }: Store,
+  { liveStore: { branches, author, stack } }: Store,
 ): StoredRun {
   const { selection, explained, subject, undo, arrival, goals } = view;
   return {

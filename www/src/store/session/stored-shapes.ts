@@ -1,8 +1,8 @@
 // Validators for stored data, which may be damaged or come from another version of the page.
 
 import type { Scenario, Selection, Words } from '../../analysis/index.js';
+import { action, condition, MAX_LINES, rule } from '../../engine/argument-checks.js';
 import * as is from '../../engine/arguments.js';
-import { action, condition, MAX_LINES, rule } from '../../engine/shapes.js';
 
 export const count = is.integer(0);
 /** A non-negative number of any unit. */

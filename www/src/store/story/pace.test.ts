@@ -5,8 +5,8 @@ import { openCluster } from '../../../testing/open-cluster.js';
 import { en } from '../../i18n/en/index.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import { slowdownBefore } from '../../scenario/presentation/pace.js';
-import { NO_MARKUP } from '../host.js';
-import { Workbench } from '../live/workbench.js';
+import { LiveStore } from '../live/live-store.js';
+import { NO_MARKUP } from '../page-services.js';
 import { Store } from '../store.js';
 import { SURFACES, type SurfaceName } from '../surface.js';
 import { readingMs } from './story-player.js';
@@ -44,7 +44,7 @@ async function measure({ script = flight(), surface = 'post', figure, start = (s
     surface: () => SURFACES[surface],
   };
   const store = new Store(en, { scheduler, markup, notify() {}, announce() {} }, { speed: SPEED });
-  store.loader.createWorkbench(Workbench);
+  store.loader.createLiveStore(LiveStore);
   store.open(await openCluster({ script: script.replaceAll('; ', '\n') }));
   const [, from, to] = store.story?.stops ?? [];
   const player = store.storyPlayer;

@@ -7,8 +7,8 @@ import { en } from '../../i18n/en/index.js';
 import { isPlayingIn, type Phase } from '../../scenario/presentation/phase.js';
 import { endOf } from '../../scenario/presentation/story.js';
 import { COMMANDS } from '../commands/handlers.js';
-import { NO_MARKUP } from '../host.js';
-import { Workbench } from '../live/workbench.js';
+import { LiveStore } from '../live/live-store.js';
+import { NO_MARKUP } from '../page-services.js';
 import { Store } from '../store.js';
 
 const SCRIPT = 'servers 3; elect S1; > One.; crash S1; elect S2; > Two.; write x = 1; > Three.'.replaceAll('; ', '\n');
@@ -28,7 +28,7 @@ test.for([false, true])('with loop %s, each phase agrees with the playback and t
   };
   const markup = { ...NO_MARKUP, figure: () => ({ ...FIGURE, loop }) };
   const store = new Store(en, { scheduler, markup, notify() {}, announce() {} }, { speed: 0.04 });
-  store.loader.createWorkbench(Workbench);
+  store.loader.createLiveStore(LiveStore);
   store.open(await openCluster({ script: SCRIPT }));
   const { story, storyPlayer, playback } = store;
   if (!story || !storyPlayer || !playback) throw new Error('a script has a story');

@@ -22,7 +22,7 @@ import { pageError } from '../../scenario/reasons.js';
 import { END_MS } from '../../scenario/text-form/timing.js';
 import { lessonFor } from '../sources/lessons.js';
 import { moveTo, type PacedRun, planPace, positionOf } from './pacing.js';
-import { markOutdatedSteps, pickPreviewMoment } from './story-pictures.js';
+import { markOutdatedSteps, pickPreviewMoment } from './visible-state.js';
 
 /** A figure runs its script ahead for at most this many steps. */
 const MAX_STEPS = 100_000;

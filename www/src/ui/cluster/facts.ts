@@ -2,7 +2,7 @@ import { latestRequests, recentOperations } from '../../analysis/clients/request
 import { emptyChunksIn } from '../../analysis/cluster/empty-chunks.js';
 import { type ClusterMembership, drawnServers } from '../../analysis/cluster/membership.js';
 import type { Frame, ViolationView } from '../../analysis/index.js';
-import type { ClientFact, LinkQualities } from '../../analysis/stage-facts.js';
+import type { ClientFact, LinkQualities } from '../../analysis/ring-facts.js';
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run, RunState } from '../../engine/run.js';
 import type { GivenLogs } from '../../scenario/given-logs.js';

@@ -63,7 +63,7 @@ class DiagramPanel implements RunPanel, Resumable {
     history.spares = new Set(servers.filter(isSpare).map(({ id }) => id));
     const { step, timeMs } = header;
     const story = this.#story;
-    const memberTerms = this.#store.loader.workbench?.termStarts();
+    const memberTerms = this.#store.loader.liveStore?.termStarts();
     this.#view.update({ history, story, memberTerms, step, timeMs, messages: run.messages({ payloads: false }) });
   }
 

@@ -9,7 +9,7 @@ import type { Notes, Resumable } from '../../store/panel-state.js';
 import { checkRecording, runCheck } from '../../store/queries/consistency-check.js';
 import { objectWith, orNull, span } from '../../store/session/stored-shapes.js';
 import { layoutOf } from '../../store/tabs.js';
-import { pictured } from '../../ui/graphics/portrait.js';
+import { marksFromDom } from '../../ui/graphics/dom-to-marks.js';
 import type { PanelContext, RunMount, RunPanel } from '../../ui/panel.js';
 import { Check, MAX_OPERATIONS, MomentCheck } from './check.js';
 import { HistoryFeed } from './feed.js';
@@ -88,7 +88,7 @@ class HistoryPanel implements RunPanel, Resumable {
     const chart = this.#view.figure();
     const name = this.#shown?.file.name;
     if (!chart || name === undefined) return chart;
-    const picture = pictured(chart);
+    const picture = marksFromDom(chart);
     const about = this.#context.t.panels.history;
     return picture && { ...picture, about, instead: { id: name, title: name, rulesOff: 0 } };
   }
@@ -147,7 +147,7 @@ class HistoryPanel implements RunPanel, Resumable {
       playing,
       // A baseline design marks each stale read, which its lesson asks the learner to predict.
       markers: story && can(run, 'baseline') ? markers.filter((marker) => marker.step <= step) : markers,
-      memberTerms: store.loader.workbench?.termStarts(),
+      memberTerms: store.loader.liveStore?.termStarts(),
       check: surface.checksEachMoment && can(run, 'act') ? this.#momentCheck.at(run, moment) : checked,
       tools: filePicker(root, t),
     });

@@ -5,9 +5,9 @@ import type { CoreStrings } from '../../i18n/index.js';
 import { type Highlight, hasEntry } from '../../scenario/presentation/highlight.js';
 import {
   type Cell,
+  type IndexPointer,
   isHighlighted,
   type LogRow,
-  type Mark,
   type Overwritten,
 } from '../../scenario/presentation/log-cells.js';
 import { widthOf } from '../../ui/graphics/letters.js';
@@ -54,7 +54,7 @@ export interface Columns {
   /** The width that the cells of a row share. */
   roomPx: number;
   /** The marks that are shown as letters. */
-  marks: readonly Mark[];
+  marks: readonly IndexPointer[];
   highlight: Highlight;
   hasNotes: boolean;
   compact: boolean;
@@ -150,7 +150,8 @@ function evenWidths(needs: readonly number[], roomPx: number): number[] {
 export const isMeant = (highlight: Highlight, server: number, cell: Cell): boolean =>
   isHighlighted(highlight, server, cell) || hasEntry(highlight, server, cell.first, cell.last);
 
-export const marksOf = ({ marks }: Columns, cell: Cell): Mark[] => cell.marks.filter((mark) => marks.includes(mark));
+export const marksOf = ({ marks }: Columns, cell: Cell): IndexPointer[] =>
+  cell.marks.filter((mark) => marks.includes(mark));
 
 export const textPx = (text: string): number => widthOf(text, FONT_PX, 'tight');
 

@@ -4,11 +4,11 @@ import { hasServer, reveals } from '../../scenario/presentation/highlight.js';
 import {
   type Cell,
   hasBarBefore,
+  type IndexPointer,
   isHighlighted,
   LETTER,
   type LogRow,
   type LogState,
-  type Mark,
   type Overwritten,
   roleLetter,
 } from '../../scenario/presentation/log-cells.js';
@@ -148,7 +148,7 @@ export function cellOf(
 }
 
 /** Letters stand beside the entry. Only in a cell that is too narrow for that do they lie over its corner. */
-const letters = (marks: readonly Mark[], fit: boolean): TemplateResult =>
+const letters = (marks: readonly IndexPointer[], fit: boolean): TemplateResult =>
   html`<span class="marks${fit ? '' : ' over'}" aria-hidden="true">${marks.map((mark) => html`<b class="log-mark ${mark}">${LETTER[mark]}</b>`)}</span>`;
 
 /** An overwritten entry, struck through. Without a form that fits, it is a sliver. The line is an element, so that exports have it. */

@@ -2,7 +2,7 @@
 
 import { isExpired } from '../../analysis/clients/requests.js';
 import { type FrameServer, isSpare } from '../../analysis/index.js';
-import type { ClientFact, Loss } from '../../analysis/stage-facts.js';
+import type { ClientFact, Loss } from '../../analysis/ring-facts.js';
 import { atHead, type Run } from '../../engine/run.js';
 import { type Highlight, hasClient, hasServer } from '../../scenario/presentation/highlight.js';
 import type { Story } from '../../scenario/presentation/story.js';

@@ -1,6 +1,6 @@
 import { html, nothing, render, svg, type TemplateResult } from 'lit';
 import { type Frame, termTint } from '../../analysis/index.js';
-import { type LinkQuality, type Quorums, sharedBy } from '../../analysis/stage-facts.js';
+import { type LinkQuality, type Quorums, sharedBy } from '../../analysis/ring-facts.js';
 import { KEYS, keyItem } from '../../ui/log-keys.js';
 import { View } from '../../ui/view.js';
 import { bodyPath, cross, SIGNS, tick } from './marks/message-mark.js';

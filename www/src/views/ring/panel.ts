@@ -1,5 +1,5 @@
 import type { Selection } from '../../analysis/index.js';
-import type { DesignLabels } from '../../analysis/stage-facts.js';
+import type { DesignLabels } from '../../analysis/ring-facts.js';
 import { can, type Run } from '../../engine/run.js';
 import type { Strings } from '../../i18n/index.js';
 import type { Actor } from '../../ui/actor.js';

@@ -1,6 +1,6 @@
 // In free play, old things leave the stage. Their age is simulated time, so a paused run keeps them.
 
-import type { ClientFact } from '../../analysis/stage-facts.js';
+import type { ClientFact } from '../../analysis/ring-facts.js';
 
 const ANSWER_MS = 500;
 const STALE_READ_MS = 1_500;

@@ -1,6 +1,6 @@
 import { readMembership } from '../../analysis/cluster/membership.js';
 import { isSpare } from '../../analysis/index.js';
-import type { ClientFact, DesignLabels } from '../../analysis/stage-facts.js';
+import type { ClientFact, DesignLabels } from '../../analysis/ring-facts.js';
 import { can, type Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { displayOf } from '../../scenario/presentation/display.js';

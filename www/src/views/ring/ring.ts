@@ -1,7 +1,7 @@
 import { nothing, render, type SVGTemplateResult, svg as template } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Selection } from '../../analysis/index.js';
-import type { ClientFact, Quorums } from '../../analysis/stage-facts.js';
+import type { ClientFact, Quorums } from '../../analysis/ring-facts.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { serverNames } from '../../i18n/named.js';
 import { spokenNotes } from '../../scenario/presentation/notes.js';

@@ -3,7 +3,7 @@
 import type { ClusterMembership, MemberStatus } from '../../analysis/cluster/membership.js';
 import { isOldLeader } from '../../analysis/cluster/newest.js';
 import type { FrameServer } from '../../analysis/index.js';
-import type { ClientFact, Loss, Quorums } from '../../analysis/stage-facts.js';
+import type { ClientFact, Loss, Quorums } from '../../analysis/ring-facts.js';
 import { STATUS } from '../../engine/frame.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { serverNames } from '../../i18n/named.js';

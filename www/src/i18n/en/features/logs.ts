@@ -1,4 +1,4 @@
-import type { Cell, Mark, Reference } from '../../../scenario/presentation/log-cells.js';
+import type { Cell, IndexPointer, Reference } from '../../../scenario/presentation/log-cells.js';
 
 /** Strings of the logs panel. */
 export const logs = {
@@ -31,7 +31,7 @@ export const logs = {
     durable: 'last on disk (fsynced)',
     match: 'matchIndex at the leader',
     next: 'nextIndex at the leader',
-  } as Record<Mark, string>,
+  } as Record<IndexPointer, string>,
   key: {
     committed: 'committed',
     pending: 'not committed',
@@ -95,7 +95,7 @@ function facts(cell: Cell, reference: Reference): string[] {
   }
 }
 
-const MARKS: Record<Mark, (leader: number) => string> = {
+const MARKS: Record<IndexPointer, (leader: number) => string> = {
   commit: () => 'its commitIndex',
   applied: () => 'its lastApplied',
   durable: () => 'last on its disk',

@@ -1,4 +1,4 @@
-import type { Commit, Election } from '../../../analysis/stage-facts.js';
+import type { Commit, Election } from '../../../analysis/ring-facts.js';
 import { ranges } from '../../ranges.js';
 /** Strings of the stage's menus and of the form for a link. */
 export const stageControls = {

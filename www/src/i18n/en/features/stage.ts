@@ -1,4 +1,4 @@
-import type { Membership, WayState } from '../../../analysis/stage-facts.js';
+import type { Membership, WayState } from '../../../analysis/ring-facts.js';
 import { span } from '../../ranges.js';
 
 /** Strings of the stage. */

@@ -1,4 +1,4 @@
-import type { Cell, Mark, Reference } from '../../../scenario/presentation/log-cells.js';
+import type { Cell, IndexPointer, Reference } from '../../../scenario/presentation/log-cells.js';
 import type { Strings } from '../../index.js';
 
 /** 日志。 */
@@ -90,7 +90,7 @@ function facts(cell: Cell, reference: Reference): string[] {
   }
 }
 
-const MARKS: Record<Mark, (leader: number) => string> = {
+const MARKS: Record<IndexPointer, (leader: number) => string> = {
   commit: () => '它的 commitIndex',
   applied: () => '它的 lastApplied',
   durable: () => '它磁盘上的最后一条',

@@ -9,12 +9,12 @@ import { indexFacts } from '../../../views/drawings/indexes.js';
 import { sentences } from '../alternative.js';
 import { type Block, column, EMPTY, framed, padded, paragraph, row } from '../blocks.js';
 import { LIGHT } from '../colours.js';
-import { BOLD, QUIET, type Scene } from '../view.js';
+import { BOLD, type PosterMoment, QUIET } from '../view.js';
 import { historyOf } from './logs.js';
 
 const GAP = 12;
 
-export function drawIndexes(scene: Scene, width: number): Block {
+export function drawIndexes(scene: PosterMoment, width: number): Block {
   const { run, t, highlight } = scene;
   const commits = commitsOf(historyOf(scene), scene.story?.given, reveals(highlight, 'commit'));
   const frame = run.frame();

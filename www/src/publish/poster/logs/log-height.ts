@@ -9,7 +9,7 @@ import { contextAt } from '../../../ui/logs/step-context.js';
 import { readStoryLogs } from '../../../views/logs/post/story.js';
 import { chip, isDrawn } from '../blocks.js';
 import { drawRequests } from '../clients.js';
-import type { Scene } from '../view.js';
+import type { PosterMoment } from '../view.js';
 import { drawIndexes } from './indexes.js';
 import { overwrittenNotes } from './log-notes.js';
 import { historyOf } from './logs.js';
@@ -25,7 +25,7 @@ const ROW_PX = 26;
 export const heightOfRows = (servers: number): number => 30 + Math.min(ROW_PX * servers, 50 + 16 * servers);
 
 /** What the logs get beyond `heightOfRows`: taller rows for crowded commands, and room for what the opening caption points out. */
-export function extraHeightOfLogs(scene: Scene): number {
+export function extraHeightOfLogs(scene: PosterMoment): number {
   const { run, t, story, highlight } = scene;
   const frame = run.frame();
   const rows = drawnServers(frame, readMembership(run)).length;

@@ -1,7 +1,7 @@
 // Paints the logs of a poster or a picture. views/logs/post has decided every text and its place.
 
 import { reveals } from '../../../scenario/presentation/highlight.js';
-import { LETTER, type Mark as LogMark, roleLetter } from '../../../scenario/presentation/log-cells.js';
+import { type IndexPointer, LETTER, roleLetter } from '../../../scenario/presentation/log-cells.js';
 import { hatchLines } from '../../../ui/graphics/hatching.js';
 import { box, type Mark, n, type PathMark, path } from '../../../ui/graphics/marks.js';
 import { measure } from '../../../ui/graphics/text.js';
@@ -26,7 +26,7 @@ import {
 } from '../../../views/logs/post/step.js';
 import { moved } from '../blocks.js';
 import { LIGHT, tintOf } from '../colours.js';
-import { BOLD, label, QUIET, type Scene } from '../view.js';
+import { BOLD, label, type PosterMoment, QUIET } from '../view.js';
 
 type Look = Partial<PathMark>;
 type Area = Record<'x' | 'y' | 'width' | 'height', number>;
@@ -45,7 +45,7 @@ export const hatching = (area: Area): Mark =>
 const outlined = ({ x, y, width, height }: Area, radius: number, look: Look): Mark =>
   path(box(x + 0.5, y + 0.5, width - 1, height - 1, radius), look);
 
-export function drawTable(scene: Scene, layout: LogsLayout, logs: DrawnLogs, hasHeading: boolean): Mark[] {
+export function drawTable(scene: PosterMoment, layout: LogsLayout, logs: DrawnLogs, hasHeading: boolean): Mark[] {
   const middle = INDEXES_PX / 2;
   return [
     ...(hasHeading ? [label(scene.t.logs.title, 4, middle, { ...QUIET, ...BOLD, anchor: 'start' })] : []),
@@ -54,7 +54,12 @@ export function drawTable(scene: Scene, layout: LogsLayout, logs: DrawnLogs, has
   ];
 }
 
-function drawRow({ t, highlight, room }: Scene, layout: LogsLayout, { right }: DrawnLogs, drawn: DrawnRow): Mark[] {
+function drawRow(
+  { t, highlight, room }: PosterMoment,
+  layout: LogsLayout,
+  { right }: DrawnLogs,
+  drawn: DrawnRow,
+): Mark[] {
   const { row, name, cells, isCut, notes } = drawn;
   const height = cellPxOf(layout);
   const y = height / 2;
@@ -132,7 +137,7 @@ function drawStruck(text: CellText, isAlarming: boolean, isTag = false): Mark[] 
   ];
 }
 
-function drawLetter(mark: LogMark, x: number, y: number): Mark[] {
+function drawLetter(mark: IndexPointer, x: number, y: number): Mark[] {
   const isLeaders = mark === 'match' || mark === 'next';
   const look = {
     fill: mark === 'match' ? LIGHT.leader : LIGHT.surface,

@@ -10,7 +10,7 @@ import type { LogHistory } from '../../../ui/logs/log-history.js';
 import { languageIn } from '../../../util/language.js';
 import { describeOverwritten, sentences } from '../alternative.js';
 import { type Block, chip, paragraph } from '../blocks.js';
-import { QUIET, type Scene } from '../view.js';
+import { type PosterMoment, QUIET } from '../view.js';
 
 const MAX_NOTES = 2;
 
@@ -19,13 +19,13 @@ const NOT_SHOWN = {
   zh: (ranges: string[]): string => `未显示的条目：${ranges.join('、')}`,
 };
 
-const quiet = ({ t }: Scene, text: string, width: number): Block => ({
+const quiet = ({ t }: PosterMoment, text: string, width: number): Block => ({
   ...paragraph(text, width, QUIET),
   alternative: sentences([text], t),
 });
 
 /** Names the indexes that are left out. A range that ends before it starts is empty. */
-export function omittedNotes(scene: Scene, ranges: [first: number, last: number][], width: number): Block[] {
+export function omittedNotes(scene: PosterMoment, ranges: [first: number, last: number][], width: number): Block[] {
   const named = ranges
     .filter(([first, last]) => first <= last)
     .map(([first, last]) => (first === last ? String(first) : `${first}–${last}`));
@@ -33,7 +33,11 @@ export function omittedNotes(scene: Scene, ranges: [first: number, last: number]
 }
 
 /** What snapshots hold. Equal ones share a line. */
-export function snapshotNotes(scene: Scene, snapshots: { server: number; text: string }[], width: number): Block[] {
+export function snapshotNotes(
+  scene: PosterMoment,
+  snapshots: { server: number; text: string }[],
+  width: number,
+): Block[] {
   return [...new Set(snapshots.map(({ text }) => text))].map((text) => {
     const names = snapshots.filter((one) => one.text === text).map(({ server }) => scene.t.serverName(server));
     return quiet(scene, `${names.join(', ')} · ${text}`, width);
@@ -42,7 +46,7 @@ export function snapshotNotes(scene: Scene, snapshots: { server: number; text: s
 
 /** The overwritten entries that were committed or are highlighted. */
 export function overwrittenNotes(
-  scene: Scene,
+  scene: PosterMoment,
   history: LogHistory,
   logs: LogWindow[],
   last: number,

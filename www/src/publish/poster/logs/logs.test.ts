@@ -6,10 +6,11 @@ import { record } from '../../markdown/recorder.js';
 import { pictureOf, stillAt } from '../../picture/picture.js';
 import { recordFigure } from '../../record-figure.js';
 import type { Block } from '../blocks.js';
-import type { Scene } from '../view.js';
+import type { PosterMoment } from '../view.js';
 import { drawLogs, drawPosterLogs, figureLogs } from './logs.js';
 
-const sceneOf = async (text: string) => stillAt(await record(`${text}\n> Look.`), 1, 'en').still.scenes[0] as Scene;
+const sceneOf = async (text: string) =>
+  stillAt(await record(`${text}\n> Look.`), 1, 'en').still.scenes[0] as PosterMoment;
 const logsOf = async (text: string, height = 220) => figureLogs(await sceneOf(text), 319, height, false);
 const indexesOf = async (text: string) => (await logsOf(text)).logs.columns.map(({ index }) => index);
 const textsOf = ({ marks }: Block) => marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
@@ -170,7 +171,7 @@ test('in a long log, the neighbours of a highlighted entry are whole', async () 
 test('on a phone, the legend explains terms and the commit bar before configurations', async () => {
   const attributes = { scenario: 'joint-consensus', show: 'ring logs caption' };
   const { still } = stillAt({ attributes, recording: await recordFigure(attributes) }, 3, 'en');
-  const shown = figureLogs(still.scenes[0] as Scene, 338, 170, false);
+  const shown = figureLogs(still.scenes[0] as PosterMoment, 338, 170, false);
   const { items, more } = placeLegend(shown.logs.legend, shown.layout, shown.layout.legendLines);
   expect(items.map(({ text }) => text)).toEqual(['not committed', 'term', 'known committed']);
   expect(more).not.toBeNull();

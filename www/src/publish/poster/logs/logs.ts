@@ -28,7 +28,7 @@ import { type DrawnLogs, logsAt } from '../../../views/logs/post/step.js';
 import { readStoryLogs, type StoryLogs, standingMarks, subjectsAt } from '../../../views/logs/post/story.js';
 import { describeLogs, sentences } from '../alternative.js';
 import { type Block, chip, column, EMPTY, moved } from '../blocks.js';
-import type { Scene } from '../view.js';
+import type { PosterMoment } from '../view.js';
 import { drawLegend, drawTable } from './log-marks.js';
 import { omittedNotes, overwrittenNotes, snapshotNotes } from './log-notes.js';
 
@@ -40,18 +40,18 @@ export interface LogsBlock extends Block {
   key: LegendItem[];
 }
 
-export function historyOf({ run, story }: Scene): LogHistory {
+export function historyOf({ run, story }: PosterMoment): LogHistory {
   const history = new LogHistory(run, story?.given?.events);
   history.update();
   return history;
 }
 
-const contextOf = ({ run, story, highlight, t }: Scene): StepContext =>
+const contextOf = ({ run, story, highlight, t }: PosterMoment): StepContext =>
   contextAt(story, run.frame().header, highlight, t);
 
 const stories = new WeakMap<Story, { key: string; logs: StoryLogs }>();
 
-function storyLogsOf(scene: Scene): StoryLogs {
+function storyLogsOf(scene: PosterMoment): StoryLogs {
   const { run, story, highlight, t } = scene;
   const key = `${t.tag} ${standingMarks(run, story, highlight)}`;
   const known = story && stories.get(story);
@@ -61,7 +61,7 @@ function storyLogsOf(scene: Scene): StoryLogs {
 }
 
 /** What a figure's logs show in a view of this size. */
-export function figureLogs(scene: Scene, width: number, height: number, showsRoles: boolean) {
+export function figureLogs(scene: PosterMoment, width: number, height: number, showsRoles: boolean) {
   const { run, room } = scene;
   const context = contextOf(scene);
   const [story, history] = [storyLogsOf(scene), historyOf(scene)];
@@ -70,7 +70,7 @@ export function figureLogs(scene: Scene, width: number, height: number, showsRol
   return { ofStory, layout, logs: logsAt(layout, run, history, context, span) };
 }
 
-export function drawPosterLogs(scene: Scene, width: number, showsRoles: boolean, height: number): LogsBlock {
+export function drawPosterLogs(scene: PosterMoment, width: number, showsRoles: boolean, height: number): LogsBlock {
   // If a drawing leaves less, the whole view is scaled down.
   const leastPx = INDEXES_PX + storyLogsOf(scene).rows * TIGHT_ROW_PX + LEGEND_LINE_PX;
   const { layout, logs } = figureLogs(scene, width, Math.max(height, leastPx), showsRoles);
@@ -92,7 +92,7 @@ export function drawPosterLogs(scene: Scene, width: number, showsRoles: boolean,
  * Every entry has its command. Of longer logs, a picture shows the highlighted entries, or else the end. With a `height` to fill,
  * it has its whole legend, and grows if that needs more.
  */
-export function drawLogs(whole: Scene, width: number, showsRoles: boolean, height = 0): LogsBlock {
+export function drawLogs(whole: PosterMoment, width: number, showsRoles: boolean, height = 0): LogsBlock {
   // The table of indexes below the logs stands for their letters.
   const highlight = whole.highlight.filter(
     (one) => one.kind !== 'detail' || !['progress', 'durable', 'state'].includes(one.name),
@@ -156,7 +156,7 @@ export function drawLogs(whole: Scene, width: number, showsRoles: boolean, heigh
 }
 
 /** The story's layout if that fits, so that a series of pictures holds still, and otherwise one for this step. */
-function pictureLayout(scene: Scene, context: StepContext, width: number, showsRoles: boolean) {
+function pictureLayout(scene: PosterMoment, context: StepContext, width: number, showsRoles: boolean) {
   const { run, highlight, isPanel } = scene;
   const { servers } = run.frame();
   const now = readStoryLogs(run, null, context);
@@ -188,7 +188,7 @@ function pictureLayout(scene: Scene, context: StepContext, width: number, showsR
 const withoutTerm = (role: string): string => role.replace(/[,，][^·]*?(?= ·|$)/, '');
 
 /** Gives the snapshots the free room that their fullest texts need. */
-function withSnapshots(layout: LogsLayout, scene: Scene, context: StepContext): LogsLayout {
+function withSnapshots(layout: LogsLayout, scene: PosterMoment, context: StepContext): LogsLayout {
   const { story, columns, roomPx } = layout;
   const { rows } = logsAt(layout, scene.run, historyOf(scene), context, { first: story.first, count: 1 }).state;
   const upTo = (last: number) => [...columns].reduce((sum, [index, px]) => sum + (index <= last ? px : 0), 0);

@@ -8,7 +8,7 @@ import { messagesAtRest } from '../../../ui/cluster/at-rest.js';
 import { asElement, runsIn } from '../../bake/recording.js';
 import { record } from '../../markdown/recorder.js';
 import { stillOf } from '../moment.js';
-import type { Scene } from '../view.js';
+import type { PosterMoment } from '../view.js';
 
 test.each([
   ['a new entry', 'write x = 1 nowait; wait 27ms', 4],
@@ -17,7 +17,7 @@ test.each([
 ])('of the replies to %s (%s), %i are drawn', async (_, lines, count) => {
   const { attributes, recording } = await record(`servers 5; elect S1; ${lines}; > Look.`.replaceAll('; ', '\n'));
   const figure = figureOf(asElement({ ...attributes, rest: '1' })) as FigureOptions;
-  const { run, story, highlight } = stillOf(runsIn(recording), figure, '', 'en').scenes[0] as Scene;
+  const { run, story, highlight } = stillOf(runsIn(recording), figure, '', 'en').scenes[0] as PosterMoment;
   const { messages, header } = run.frame();
   const replies = messages.slice(0, header.messages).filter(({ kind }) => kind === MESSAGE_KIND.appendEntriesReply);
   expect(replies).not.toEqual([]);

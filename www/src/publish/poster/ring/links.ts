@@ -8,7 +8,7 @@ import { type Geometry, type Point, serverPosition } from '../../../views/ring/g
 import { APART, alongLink, linkPath, tip } from '../../../views/ring/geometry/link-path.js';
 import { between, distance } from '../../../views/ring/geometry/walls.js';
 import { LIGHT } from '../colours.js';
-import type { Scene } from '../view.js';
+import type { PosterMoment } from '../view.js';
 
 const CUT = { stroke: LIGHT.danger, strokeOpacity: 0.5, dash: [3, 4] };
 const CROSS = { stroke: LIGHT.danger, strokeWidth: 2, cap: 'round' } as const;
@@ -18,7 +18,7 @@ export const line = (a: Point, b: Point): string =>
 
 const cross = ({ x, y }: Point): string => `M${n(x - 4)} ${n(y - 4)}l8 8m0 -8l-8 8`;
 
-export function links({ run, highlight }: Scene, geometry: Geometry, membership: ClusterMembership): PathMark[] {
+export function links({ run, highlight }: PosterMoment, geometry: Geometry, membership: ClusterMembership): PathMark[] {
   const frame = run.frame();
   const { walls, places, lines, groups } = geometry;
   const [whole, cut, crosses] = [[], [], []] as [string[], string[], string[]];

@@ -9,13 +9,13 @@ import { countKey } from '../../../views/ring/messages/flights.js';
 import { NOTE } from '../../../views/ring/states.js';
 import { record } from '../../markdown/recorder.js';
 import { stillAt } from '../../picture/picture.js';
-import type { Scene } from '../view.js';
+import type { PosterMoment } from '../view.js';
 import { ringScene } from './ring.js';
 
 /** `; ` separates the lines of the story. */
 async function ringOf(story: string, width: number, isPicture = false, language: 'en' | 'zh' = 'en') {
   const recorded = await record(`${story}; > Look.`.replaceAll('; ', '\n'));
-  const scene = stillAt(recorded, 1, language).still.scenes[0] as Scene;
+  const scene = stillAt(recorded, 1, language).still.scenes[0] as PosterMoment;
   const { height } = minimumSize(scene.run.frame().header.servers);
   const { stage, table } = ringScene(scene, width, isPicture ? undefined : height);
   const { geometry } = stage.context;

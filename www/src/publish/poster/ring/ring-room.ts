@@ -1,11 +1,14 @@
 import { asksForVoters, mostRows, tableHeight, USUAL_ROWS } from '../../../views/ring/voters/room.js';
-import type { Scene } from '../view.js';
+import type { PosterMoment } from '../view.js';
 
 /** The greatest height of a baked figure's ring. */
 export const MAX_RING = 480;
 
 /** What a figure keeps free during its whole story. */
-export function ringRoom({ run, story, highlight }: Scene, changesMembership: boolean): NonNullable<Scene['room']> {
+export function ringRoom(
+  { run, story, highlight }: PosterMoment,
+  changesMembership: boolean,
+): NonNullable<PosterMoment['room']> {
   const rows = mostRows(run, story, asksForVoters(run, story, highlight));
   return {
     rows: changesMembership ? run.frame().header.servers : 0,

@@ -1,6 +1,6 @@
 import { withoutSpares } from '../../../analysis/cluster/spares.js';
 import type { Condition, RuleView, Scenario, Words } from '../../../analysis/index.js';
-import { MAX_LINES } from '../../../engine/shapes.js';
+import { MAX_LINES } from '../../../engine/argument-checks.js';
 import type { Cluster } from '../../../engine.js';
 import type { AuthorWords } from '../../../i18n/en/features/author.js';
 import { isTooLong } from '../../../store/author-marks.js';
@@ -41,14 +41,14 @@ const MAX_PAST = 100;
 
 export const mount: Mount = async (context) => {
   const { store, t } = context;
-  const author = new AuthorPanel(context, await t.author(), store.workbench.author, hooksOf(context));
+  const author = new AuthorPanel(context, await t.author(), store.liveStore.author, hooksOf(context));
   const update = (cluster: Cluster) => author.update(cluster, store.summary.rules, store.state.playing);
   return {
     update,
     commands: {
       author(command, cluster) {
         if (command.do === 'record') store.showTab(store.state.lastTabs.sandbox);
-        else if (!worksInRecordingBar(command, store.workbench.author)) store.showTab('author');
+        else if (!worksInRecordingBar(command, store.liveStore.author)) store.showTab('author');
         update(cluster);
         void author.handle(command);
       },

@@ -1,9 +1,9 @@
 import type { ScriptStep, Words } from '../../../analysis/index.js';
 import type { Cluster } from '../../../engine.js';
 import {
+  type AuthorMark,
   actionsOf,
   inOrder,
-  type Mark,
   marksOf,
   type RecordedAction,
   readSavedRun,
@@ -46,7 +46,7 @@ export class Recorder {
   /** Adds a caption or assertion at the current moment, and returns its row. */
   add(cluster: Cluster, what: Annotation): number {
     const { branch, step, timeMs } = cluster.frame().header;
-    const mark: Mark = { branch, step, timeMs, ...what };
+    const mark: AuthorMark = { branch, step, timeMs, ...what };
     this.#author.setMarks(cluster, [...this.#author.marksOf(cluster), mark]);
     return this.#happened(cluster).indexOf(mark);
   }
@@ -69,7 +69,7 @@ export class Recorder {
     this.#author.setMarks(cluster, marks);
   }
 
-  #happened(cluster: Cluster): (RecordedAction | Mark)[] {
+  #happened(cluster: Cluster): (RecordedAction | AuthorMark)[] {
     const saved = readSavedRun(cluster, this.#known(cluster));
     this.#last = { of: cluster, saved };
     return inOrder(actionsOf(saved), marksOf(saved, this.#author.marksOf(cluster)));
@@ -80,7 +80,7 @@ export class Recorder {
   }
 }
 
-function told(one: RecordedAction | Mark): ScriptStep {
+function told(one: RecordedAction | AuthorMark): ScriptStep {
   if ('do' in one) return { do: one.do };
   const { caption, expect, expectOff } = one;
   return { ...(caption ? { caption } : {}), ...(expect ? { expect } : {}), ...(expectOff ? { expectOff } : {}) };

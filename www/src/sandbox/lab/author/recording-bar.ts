@@ -12,7 +12,7 @@ import { captionFields, linesOf } from './steps.js';
 /** Shows that a recording is running while the Author tab is closed, and lets the user caption and stop it. */
 export const mount: Mount = async ({ root, store, t }) => {
   const words = await t.author();
-  const recorder = new Recorder(store.workbench.author);
+  const recorder = new Recorder(store.liveStore.author);
   const command = (detail: AuthorCommand) => dispatch(root, 'author', detail);
   let knownMarks = 0;
   adopt(root, css);
@@ -40,7 +40,7 @@ export const mount: Mount = async ({ root, store, t }) => {
         </div>`,
         root,
       );
-      const { length } = store.workbench.author.marksOf(cluster);
+      const { length } = store.liveStore.author.marksOf(cluster);
       if (length > knownMarks && latest && isBlank(latest.caption)) root.querySelector('textarea')?.focus();
       knownMarks = length;
     },

@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { MAX_LINES } from '../../../engine/shapes.js';
+import { MAX_LINES } from '../../../engine/argument-checks.js';
 import { Cluster, type Scenario } from '../../../engine.js';
 import { author as zh } from '../../../i18n/zh/features/author.js';
-import { isTooLong, type Mark } from '../../../store/author-marks.js';
+import { type AuthorMark, isTooLong } from '../../../store/author-marks.js';
 import { AuthorState } from '../../../store/author-state.js';
 import { BranchBook } from '../../../store/runs/branches.js';
 import { UndoStack } from '../../../store/runs/undo-stack.js';
@@ -76,7 +76,7 @@ test('a message is called by kind and link, so that the step can be read and sur
 
 test('a course that was left is no part of it, nor what was said about it', async () => {
   const run = await Cluster.create({ servers: 3, seed: 4 });
-  const marks: Mark[] = [];
+  const marks: AuthorMark[] = [];
   const say = (en: string) => {
     const { branch, step, timeMs } = run.frame().header;
     marks.push({ branch, step, timeMs, caption: { en } });
@@ -123,7 +123,7 @@ test('an experiment in which nobody acted stays as it is', async () => {
 
 test('what was said about one moment stands in the order of time, and before what was done there later on', async () => {
   const run = await Cluster.create({ servers: 3, seed: 4 });
-  const mark = (timeMs: number, en: string): Mark => ({ branch: 0, step: 0, timeMs, caption: { en } });
+  const mark = (timeMs: number, en: string): AuthorMark => ({ branch: 0, step: 0, timeMs, caption: { en } });
   run.advance(20);
   run.crash(1);
   const marks = [mark(30, 'second'), mark(5, 'first')];

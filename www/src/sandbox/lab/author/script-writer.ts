@@ -2,9 +2,9 @@ import { bisectLeft, rollup } from 'd3-array';
 import type { Action, Scenario } from '../../../analysis/index.js';
 import { Cluster, RaftError, type ScriptStep } from '../../../engine.js';
 import {
+  type AuthorMark,
   actionsOf,
   inOrder,
-  type Mark,
   marksOf,
   type RecordedAction,
   readSavedRun,
@@ -66,7 +66,7 @@ function lines(
   cluster: Cluster,
   before: readonly ScriptStep[],
   actions: readonly RecordedAction[],
-  marks: readonly Mark[],
+  marks: readonly AuthorMark[],
 ): { script: ScriptStep[]; delayMs: number } {
   const stepsAt = rollup(
     actions,
@@ -112,7 +112,7 @@ function lines(
   return { script, delayMs };
 }
 
-function told(one: RecordedAction | Mark, cluster: Cluster): ScriptStep {
+function told(one: RecordedAction | AuthorMark, cluster: Cluster): ScriptStep {
   if ('do' in one) return { do: addressed(one.do, cluster) };
   const { caption, expect, expectOff } = one;
   return { ...(expect ? { expect } : {}), ...(expectOff ? { expectOff } : {}), ...(caption ? { caption } : {}) };
@@ -157,7 +157,12 @@ function doneAt(cluster: Cluster, count: number): number {
  * one microsecond later, unless more events of that time followed it. `atOnce` lists the steps of all actions at this time,
  * in order.
  */
-function momentOf(one: RecordedAction | Mark, timeMs: number, atOnce: readonly number[], cluster: Cluster): number {
+function momentOf(
+  one: RecordedAction | AuthorMark,
+  timeMs: number,
+  atOnce: readonly number[],
+  cluster: Cluster,
+): number {
   const { step } = one;
   const before = bisectLeft(atOnce, step);
   const isMoreToCome = 'do' in one && cluster.stepAt(timeMs) > step + atOnce.length - before;

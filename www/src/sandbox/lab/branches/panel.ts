@@ -11,7 +11,7 @@ export const mount: Mount = (context) => {
   const { store, root } = context;
   const branches = store.panels.attach('branches', new BranchesPanel(context));
   return {
-    update: (cluster) => branches.update(cluster, store.workbench.branches, store.state.playing),
+    update: (cluster) => branches.update(cluster, store.liveStore.branches, store.state.playing),
     commands: {
       compareBranch(other) {
         branches.compare(other);

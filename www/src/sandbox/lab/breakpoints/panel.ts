@@ -4,7 +4,7 @@ import { BreakpointsView } from './breakpoints.js';
 
 export const mount: Mount = (context) => {
   const view = new BreakpointsView(context);
-  const { breakpoints } = context.store.workbench;
+  const { breakpoints } = context.store.liveStore;
   return {
     update: (cluster) =>
       view.update({

@@ -6,7 +6,7 @@ import type { PanelStrings } from '../../../i18n/index.js';
 import { decimal } from '../../../i18n/numbers.js';
 import { figureButtons } from '../../../ui/graphics/buttons.js';
 import type { Picture } from '../../../ui/graphics/caption.js';
-import { pictured } from '../../../ui/graphics/portrait.js';
+import { marksFromDom } from '../../../ui/graphics/dom-to-marks.js';
 import { adopt } from '../../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../../ui/view.js';
 import {
@@ -242,7 +242,7 @@ export class ExplorerView extends PanelView {
     if (!search) return undefined;
     const asTable = this.#asTable;
     this.#showAs(false);
-    const picture = pictured(this.root.querySelector('.depths') as Element);
+    const picture = marksFromDom(this.root.querySelector('.depths') as Element);
     this.#showAs(asTable);
     const { servers, without } = search;
     const words = this.t.explorer;

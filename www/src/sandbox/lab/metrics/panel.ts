@@ -19,7 +19,7 @@ export const mount: Mount = (context) => {
   const metrics = store.panels.attach('metrics', new MetricsPanel(context, context.invalidate));
   return {
     update(cluster) {
-      const branches = store.workbench.branches
+      const branches = store.liveStore.branches
         .list(cluster)
         .map((branch) => ({ ...branch, name: t.branchTitle(branch.name) }));
       const { playing, highlight } = store.state;

@@ -1,7 +1,12 @@
 // The legend of a post's logs: the marks that are on the screen, the most surprising first.
 
 import { reveals } from '../../../scenario/presentation/highlight.js';
-import { type LogState, type Mark, markedIndexes, revealedMarks } from '../../../scenario/presentation/log-cells.js';
+import {
+  type IndexPointer,
+  type LogState,
+  markedIndexes,
+  revealedMarks,
+} from '../../../scenario/presentation/log-cells.js';
 import { abridged } from '../../../ui/graphics/abridge.js';
 import { type Key, keysOf, sampleTerm, TRACE_KEYS } from '../../../ui/log-keys.js';
 import type { StepContext } from '../../../ui/logs/step-context.js';
@@ -14,12 +19,12 @@ export const SAMPLE_GAP = 5;
 /** It stands for any overwritten command. */
 export const STRUCK_SAMPLE = 'ab';
 
-const SHORT: Partial<Record<Mark, string>> = { match: 'matchIndex', next: 'nextIndex' };
+const SHORT: Partial<Record<IndexPointer, string>> = { match: 'matchIndex', next: 'nextIndex' };
 
 export interface LegendItem {
   key:
     | Exclude<Key, 'committed'>
-    | Exclude<Mark, 'commit'>
+    | Exclude<IndexPointer, 'commit'>
     | 'snapshot'
     | 'term'
     | 'noop'
@@ -106,7 +111,7 @@ function shortFormsIn(rows: readonly DrawnRow[]): Map<string, string> {
 }
 
 /** The indexes of a mark that no column in view has, such as ` (S2, S3: 4)`. */
-function outOfView(rows: readonly DrawnRow[], mark: Mark): string {
+function outOfView(rows: readonly DrawnRow[], mark: IndexPointer): string {
   const names = new Map<number, string[]>();
   for (const { row, name, cells } of rows) {
     const index = markedIndexes(row)[mark];

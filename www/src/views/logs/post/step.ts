@@ -8,10 +8,10 @@ import {
   type Cell,
   cellsOf,
   hasBarBefore,
+  type IndexPointer,
   isHighlighted,
   type LogRow,
   type LogState,
-  type Mark,
   revealedMarks,
 } from '../../../scenario/presentation/log-cells.js';
 import { abridged, OMITTED } from '../../../ui/graphics/abridge.js';
@@ -66,7 +66,7 @@ export interface DrawnCell {
   dots?: CellText;
   /** The overwritten entry. If it `isTag`, it lies on the cell's upper edge. */
   struck?: CellText & { width: number; isTag: boolean };
-  letters: { mark: Mark; x: number; y: number }[];
+  letters: { mark: IndexPointer; x: number; y: number }[];
   /** Where the bar of its server's commitIndex is. */
   bar: 'before' | 'after' | null;
 }

@@ -7,7 +7,12 @@ import type { Run, RunState } from '../../../engine/run.js';
 import { serverNames } from '../../../i18n/named.js';
 import type { GivenLogs } from '../../../scenario/given-logs.js';
 import { type Highlight, hasEntry, reveals, targetsOf } from '../../../scenario/presentation/highlight.js';
-import { conflictOf, type Mark, markedIndexes, revealedMarks } from '../../../scenario/presentation/log-cells.js';
+import {
+  conflictOf,
+  type IndexPointer,
+  markedIndexes,
+  revealedMarks,
+} from '../../../scenario/presentation/log-cells.js';
 import { endOf, momentAt, type Story, startOf } from '../../../scenario/presentation/story.js';
 import { describeLogRow } from '../../../ui/describe-server.js';
 import { aliasOf, describeShown, progressOf } from '../../../ui/logs/read.js';
@@ -51,7 +56,7 @@ export interface StoryLogs {
 }
 
 /** The letters that the figure shows now although its caption does not ask for them. They are taken to be at every caption. */
-export function standingMarks(run: Run, story: Story | null, highlight: Highlight): Mark[] {
+export function standingMarks(run: Run, story: Story | null, highlight: Highlight): IndexPointer[] {
   const own = revealedMarks(highlightOf(run, story && momentAt(story, run.frame().header)));
   return revealedMarks(highlight).filter((mark) => !own.includes(mark));
 }
@@ -64,7 +69,7 @@ export function readStoryLogs(run: Run, story: Story | null, now: StepContext): 
   const roles = new Set<string>();
   let rows = 0;
 
-  function read(state: RunState, context: StepContext, marks: Mark[]): void {
+  function read(state: RunState, context: StepContext, marks: IndexPointer[]): void {
     const frame = state.frame();
     const membership = readMembership(state);
     const servers = drawnServers(frame, membership);

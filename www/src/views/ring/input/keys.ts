@@ -2,7 +2,7 @@
 
 import { type SVGTemplateResult, svg } from 'lit';
 import type { Frame } from '../../../analysis/index.js';
-import type { Quorums } from '../../../analysis/stage-facts.js';
+import type { Quorums } from '../../../analysis/ring-facts.js';
 import { type TimerKind, timerOf } from '../../../ui/cluster/server-shapes.js';
 import type { Point } from '../geometry/geometry.js';
 import type { DrawnLabel, LabelContext } from '../labels/drawn-label.js';

@@ -7,7 +7,7 @@ import {
   leaderOf,
   type Selection,
 } from '../../../analysis/index.js';
-import type { DesignLabels } from '../../../analysis/stage-facts.js';
+import type { DesignLabels } from '../../../analysis/ring-facts.js';
 import { MEMBER, ROLE, STATUS } from '../../../engine/frame.js';
 import type { Run } from '../../../engine/run.js';
 import type { Strings } from '../../../i18n/index.js';

@@ -1,6 +1,6 @@
 // Shortens the keys and values of one drawing, so that different ones never look equal.
 
-import type { ClientFact } from '../../../analysis/stage-facts.js';
+import type { ClientFact } from '../../../analysis/ring-facts.js';
 import type { StageData } from '../../../ui/cluster/facts.js';
 import { graphemes } from '../../../util/graphemes.js';
 import { shorten } from '../../../util/shorten.js';

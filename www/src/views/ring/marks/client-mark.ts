@@ -1,5 +1,5 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
-import type { ClientFact } from '../../../analysis/stage-facts.js';
+import type { ClientFact } from '../../../analysis/ring-facts.js';
 import { type Highlight, hasClient } from '../../../scenario/presentation/highlight.js';
 import { fitted } from '../../../ui/graphics/letters.js';
 import { answerText, MAX_LENGTH, requestText } from '../../../ui/request-text.js';

@@ -7,7 +7,7 @@ import {
   type LinkQualities,
   qualityOf,
   type WayState,
-} from '../../../analysis/stage-facts.js';
+} from '../../../analysis/ring-facts.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import { type Highlight, targetsOf } from '../../../scenario/presentation/highlight.js';
 import { type Geometry, type Point, serverPosition } from '../geometry/geometry.js';

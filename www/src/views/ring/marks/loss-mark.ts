@@ -1,5 +1,5 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
-import { LOSS_SHOWN_MS, type Loss } from '../../../analysis/stage-facts.js';
+import { LOSS_SHOWN_MS, type Loss } from '../../../analysis/ring-facts.js';
 import { type Geometry, lane } from '../geometry/geometry.js';
 import { between } from '../geometry/walls.js';
 import { type DrawnLabel, drawLabel, type LabelContext } from '../labels/drawn-label.js';

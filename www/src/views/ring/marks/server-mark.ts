@@ -1,7 +1,7 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { hasBit, isJoint } from '../../../analysis/cluster/configurations.js';
 import { appearance, type FrameServer } from '../../../analysis/index.js';
-import type { DesignLabels } from '../../../analysis/stage-facts.js';
+import type { DesignLabels } from '../../../analysis/ring-facts.js';
 import { ROLE, STATUS, TIMER } from '../../../engine/frame.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import type { MachineState } from '../../../ui/cluster/facts.js';

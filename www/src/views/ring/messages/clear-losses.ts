@@ -1,6 +1,6 @@
 // A message that is lost beside another one would seem to cross that one out.
 
-import type { Loss } from '../../../analysis/stage-facts.js';
+import type { Loss } from '../../../analysis/ring-facts.js';
 import { type Geometry, lane } from '../geometry/geometry.js';
 import { between, distance } from '../geometry/walls.js';
 import type { LossMark } from '../marks/loss-mark.js';

@@ -2,7 +2,7 @@
 
 import { nothing, svg } from 'lit';
 import { type Frame, type FrameMessage, KIND_NAMES } from '../../../analysis/index.js';
-import type { DesignLabels } from '../../../analysis/stage-facts.js';
+import type { DesignLabels } from '../../../analysis/ring-facts.js';
 import { STATUS } from '../../../engine/frame.js';
 import { type Highlight, hasMessage, notedIn, reveals } from '../../../scenario/presentation/highlight.js';
 import type { MessageFilter } from '../../../ui/cluster/at-rest.js';

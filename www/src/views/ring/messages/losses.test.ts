@@ -1,7 +1,7 @@
 // Lost messages are seen where they ended, for a while of the time of the run.
 
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { LOSS_SHOWN_MS } from '../../../analysis/stage-facts.js';
+import { LOSS_SHOWN_MS } from '../../../analysis/ring-facts.js';
 import { Cluster, ROLE } from '../../../engine.js';
 import { Losses } from './losses.js';
 

@@ -54,7 +54,7 @@ export class VoterSlot {
     const caption = isFreePlay ? store.playback?.caption : null;
     const counted =
       isFreePlay && !isAsked && !caption
-        ? store.workbench.withoutIgnoredCandidates(frame, membership, store.summary.rules)
+        ? store.liveStore.withoutIgnoredCandidates(frame, membership, store.summary.rules)
         : frame.servers;
     const inputs = [run, story, state.highlight];
     if (inputs.some((input, i) => input !== this.#reserved.inputs[i])) this.#reserve(run, inputs);
@@ -93,7 +93,7 @@ export class VoterSlot {
     const { branch } = run.frame().header;
     if (branch === this.#branch || !can(run, 'cluster')) return;
     this.#branch = branch;
-    const growth = this.#context.store.workbench.onBranch(run, this.#growth);
+    const growth = this.#context.store.liveStore.onBranch(run, this.#growth);
     this.#reserved.rows = Math.max(0, ...growth.map(({ rows }) => rows));
   }
 

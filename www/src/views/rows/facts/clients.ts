@@ -1,6 +1,6 @@
 // Which clients are shown, and the words for their requests and answers.
 
-import type { ClientFact } from '../../../analysis/stage-facts.js';
+import type { ClientFact } from '../../../analysis/ring-facts.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import { hasClient } from '../../../scenario/presentation/highlight.js';
 import { outcomeText, requestText, valueText } from '../../../ui/request-text.js';

@@ -14,7 +14,7 @@ import {
   type Quorums,
   qualityOf,
   usualQuality,
-} from '../../../analysis/stage-facts.js';
+} from '../../../analysis/ring-facts.js';
 import { ROLE } from '../../../engine/frame.js';
 import { can, type Run, type RunState } from '../../../engine/run.js';
 import type { CoreStrings } from '../../../i18n/index.js';

@@ -2,7 +2,7 @@
 
 import { emptyChunksIn } from '../../../analysis/cluster/empty-chunks.js';
 import { type FrameMessage, KIND_NAMES } from '../../../analysis/index.js';
-import { LOSS_SHOWN_MS } from '../../../analysis/stage-facts.js';
+import { LOSS_SHOWN_MS } from '../../../analysis/ring-facts.js';
 import { type Annotation, hasMessage, reveals, targetsOf } from '../../../scenario/presentation/highlight.js';
 import { isRoutine, type MessageFilter, messagesAtRest } from '../../../ui/cluster/at-rest.js';
 import type { Colour } from '../../../ui/graphics/palette.js';

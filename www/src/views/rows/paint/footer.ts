@@ -1,6 +1,6 @@
 // Paints the footer: a lane for each client, and then the summary.
 
-import type { ClientFact } from '../../../analysis/stage-facts.js';
+import type { ClientFact } from '../../../analysis/ring-facts.js';
 import { hasClient } from '../../../scenario/presentation/highlight.js';
 import { abridged } from '../../../ui/graphics/abridge.js';
 import { n } from '../../../ui/graphics/marks.js';

@@ -12,8 +12,8 @@ import type { FigureViews } from '../../shell/figure-export.js';
 import { isAnnounced } from '../../shell/figure-speech.js';
 import { whenInView } from '../../shell/in-view.js';
 import { stopHandledKey } from '../../shell/keyboard.js';
-import type { Kit, Look, LookKind } from '../../shell/look.js';
 import { followPageScheme } from '../../shell/page-scheme.js';
+import type { LoadedCode, LookKind, PanelLayout } from '../../shell/panel-layout.js';
 import { PanelViews } from '../../shell/panel-views.js';
 import { RenderScheduler } from '../../shell/scheduler.js';
 import { Shell } from '../../shell/shell.js';
@@ -29,10 +29,10 @@ import { offerTour } from '../../store/tour.js';
 import { reachedMoment, readCaptionView } from '../../ui/controls/caption-view.js';
 import { secondRunLook } from './figure-look.js';
 
-export const createPlayground = (root: ShadowRoot, kit: Kit, options: PlaygroundOptions): Playground =>
-  new Playground(root, kit, options);
+export const mountApp = (root: ShadowRoot, loadedCode: LoadedCode, options: MountOptions): MountedApp =>
+  new MountedApp(root, loadedCode, options);
 
-export interface PlaygroundOptions {
+export interface MountOptions {
   /** Prefix that keeps ids unique. */
   id: string;
   speed: number;
@@ -47,14 +47,14 @@ export interface PlaygroundOptions {
 }
 
 /** The store, the render scheduler and the shell of one element. */
-export class Playground {
+export class MountedApp {
   readonly store: Store;
   readonly #root: ShadowRoot;
-  readonly #options: PlaygroundOptions;
+  readonly #options: MountOptions;
   readonly #scheduler = new RenderScheduler();
   readonly #lifetime = new AbortController();
-  #kit: Kit;
-  #look: Look | undefined;
+  #loadedCode: LoadedCode;
+  #look: PanelLayout | undefined;
   readonly #lookKind = new Signal<LookKind>('application');
   readonly #surface: ReadonlySignal<Surface>;
   #shell: Shell;
@@ -65,16 +65,16 @@ export class Playground {
   readonly #highlightTexts: { attribute?: string | null; prose?: string | null } = {};
   #home: string | null | undefined;
 
-  constructor(root: ShadowRoot, kit: Kit, options: PlaygroundOptions) {
+  constructor(root: ShadowRoot, loadedCode: LoadedCode, options: MountOptions) {
     const { speed, figure, notify, reflect, open } = options;
-    this.#kit = kit;
+    this.#loadedCode = loadedCode;
     this.#root = root;
     this.#options = options;
     const { signal } = this.#lifetime;
     const motion = matchMedia('(prefers-reduced-motion: reduce)');
     motion.addEventListener('change', () => this.store.set({ still: motion.matches }), { signal });
     this.store = new Store(
-      kit.t,
+      loadedCode.t,
       {
         scheduler: this.#scheduler,
         notify: (type, detail) => {
@@ -105,12 +105,12 @@ export class Playground {
   }
 
   /** Shows the same store in another language, with other controls or with other views. */
-  remount(kit = this.#kit): void {
+  remount(loadedCode = this.#loadedCode): void {
     const { store } = this;
     const figure = this.#options.figure();
     this.#unmount();
-    this.#kit = kit;
-    store.t = kit.t;
+    this.#loadedCode = loadedCode;
+    store.t = loadedCode.t;
     store.say('');
     const look = this.#createLook();
     try {
@@ -247,26 +247,26 @@ export class Playground {
    * Creates the look. Its style sheet replaces that of the previous look, and precedes the sheets of the element and
    * the panels.
    */
-  #createLook(): Look {
+  #createLook(): PanelLayout {
     const { store } = this;
     const root = this.#root;
-    const kit = this.#kit;
-    if (kit.Workbench) store.loader.createWorkbench(kit.Workbench);
+    const loadedCode = this.#loadedCode;
+    if (loadedCode.LiveStore) store.loader.createLiveStore(loadedCode.LiveStore);
     const others = root.adoptedStyleSheets.filter((sheet) => sheet !== this.#look?.styles);
-    this.#look = kit.look(store, this.#options.figure(), root);
+    this.#look = loadedCode.look(store, this.#options.figure(), root);
     this.#lookKind.value = this.#look.kind;
     root.adoptedStyleSheets = [this.#look.styles, ...others];
     return this.#look;
   }
 
-  #mount(look: Look): Shell {
+  #mount(look: PanelLayout): Shell {
     const { store } = this;
     const { id } = this.#options;
-    const kit = this.#kit;
+    const loadedCode = this.#loadedCode;
     const shell = new Shell(this.#root, store, this.#scheduler, id, look);
     const figure = this.#options.figure();
     if (!figure?.compare) return shell;
-    const other: Store = new Store(kit.t, {
+    const other: Store = new Store(loadedCode.t, {
       scheduler: this.#scheduler,
       markup: {
         // The second run has no resting position of its own, because it follows the first run.
@@ -277,7 +277,7 @@ export class Playground {
         type === 'error' && queueMicrotask(() => other.state.fatal && store.loader.fail(other.state.fatal.error)),
       announce: () => {},
     });
-    const second = secondRunLook(kit.look(other, figure, this.#root), figure);
+    const second = secondRunLook(loadedCode.look(other, figure, this.#root), figure);
     this.#compared = {
       comparison: new Comparison(store, other),
       views: new PanelViews(shell.slot('compare'), other, this.#scheduler, `${id}-off`, second),

@@ -1,16 +1,16 @@
-import type { Playground, PlaygroundOptions } from '../figure/layout/playground.js';
+import type { MountedApp, MountOptions } from '../figure/layout/mounted-app.js';
 import type { FigureOptions } from '../scenario/presentation/figure.js';
-import type { Kit } from '../shell/look.js';
+import type { LoadedCode } from '../shell/panel-layout.js';
 import type { Player } from '../store/playback/player.js';
-import { Requests, type RequestToken } from '../store/runs/requests.js';
+import { LatestWins, type RequestToken } from '../store/runs/latest-wins.js';
 import type { Notify } from '../store/runs/run-monitor.js';
 import type { Source } from '../store/sources/source.js';
 import { canRender } from '../ui/sheet.js';
 import { isFromFile, languageOf, speedOf } from './attributes.js';
 
 interface ShellModule {
-  loadKit(language: string): Promise<Kit>;
-  createPlayground(root: ShadowRoot, kit: Kit, options: PlaygroundOptions): Playground;
+  loadCode(language: string): Promise<LoadedCode>;
+  mountApp(root: ShadowRoot, loadedCode: LoadedCode, options: MountOptions): MountedApp;
 }
 
 /** What differs between `<raft-playground>` and `<raft-contrast>`. */
@@ -18,7 +18,7 @@ export interface Tag {
   /** Downloads the store and the shell. */
   code(): Promise<ShellModule>;
   /** Downloads the code for the reader's moves, if the element allows any. */
-  moves?(): Promise<{ withMoves(kit: Kit): Kit }> | false;
+  moves?(): Promise<{ withMoves(loadedCode: LoadedCode): LoadedCode }> | false;
   /** Downloads a view without which the figure would be blank, so that the poster stays until it has arrived. */
   views?(): Promise<unknown> | false;
   /** Starts the other downloads that the first run will need. */
@@ -43,21 +43,21 @@ export interface Tag {
   /** Called when the store exists, just before the first run is opened. */
   onMount?(): void;
   /** Called when a new run is shown and the queued calls have been applied to it. */
-  onNewRun?(playground: Playground): void;
+  onNewRun?(playground: MountedApp): void;
   onDownloadFailure?(): void;
 }
 
 /** A call that waits for a run. If that run never opens, `giveUp` resolves the call's promise. */
 interface QueuedCall {
-  work(playground: Playground): void;
+  work(playground: MountedApp): void;
   giveUp?(): void;
 }
 
 let instances = 0;
 
 /** The life cycle of an element: it downloads the code, opens the run that was asked for last, and queues calls until then. */
-export class Controller {
-  playground: Playground | null = null;
+export class ElementLifecycle {
+  playground: MountedApp | null = null;
   readonly #element: HTMLElement;
   readonly #tag: Tag;
   readonly #id = `raft-${++instances}`;
@@ -70,7 +70,7 @@ export class Controller {
   #visibilityObserver: IntersectionObserver | undefined;
   #visible = true;
   #isUpdateQueued = false;
-  readonly #runRequests = new Requests();
+  readonly #runRequests = new LatestWins();
   /** The last request for a run that has completed. */
   #completedRequest: RequestToken | null = null;
   /** Whether attributes have changed since the source was last read. */
@@ -79,7 +79,7 @@ export class Controller {
   #unreadSrc: string | null = null;
   /** The `#frameKey` of the frame that is drawn. */
   #drawnKey = '';
-  readonly #drawRequests = new Requests();
+  readonly #drawRequests = new LatestWins();
 
   constructor(element: HTMLElement, tag: Tag) {
     this.#element = element;
@@ -126,10 +126,10 @@ export class Controller {
     if (!element.isConnected) return;
     tag.preload?.();
     try {
-      const { language, kit, createPlayground } = await this.#download();
+      const { language, loadedCode, mountApp } = await this.#download();
       // The element may have left the page during the download.
       if (!request.isLatest || !element.isConnected || this.#state !== 'starting') return;
-      this.playground = createPlayground(tag.poster(), kit, {
+      this.playground = mountApp(tag.poster(), loadedCode, {
         id: this.#id,
         speed: speedOf(element),
         figure: tag.figure,
@@ -260,15 +260,15 @@ export class Controller {
     return this.#state === 'ready' && this.#completedRequest === this.#runRequests.latest && !this.#isSourceStale;
   }
 
-  async #download(): Promise<ShellModule & { language: string; kit: Kit }> {
+  async #download(): Promise<ShellModule & { language: string; loadedCode: LoadedCode }> {
     const load = () => Promise.all([this.#tag.code(), this.#tag.moves?.(), this.#tag.views?.()]);
     const [code, moves] = await load();
     const language = languageOf(this.#element);
-    const kit = await code.loadKit(language);
+    const loadedCode = await code.loadCode(language);
     // The attributes may have changed during the download, and need different code now.
     const [codeNow, movesNow] = await load();
-    if (code.loadKit !== codeNow.loadKit || !moves !== !movesNow) return this.#download();
-    return { ...code, language, kit: moves ? moves.withMoves(kit) : kit };
+    if (code.loadCode !== codeNow.loadCode || !moves !== !movesNow) return this.#download();
+    return { ...code, language, loadedCode: moves ? moves.withMoves(loadedCode) : loadedCode };
   }
 
   #call(work: () => void): void {
@@ -346,14 +346,14 @@ export class Controller {
     const language = languageOf(this.#element);
     if (!playground || this.#frameKey(language) === this.#drawnKey) return;
     try {
-      const [{ loadKit }, moves] = await Promise.all([this.#tag.code(), this.#tag.moves?.()]);
+      const [{ loadCode }, moves] = await Promise.all([this.#tag.code(), this.#tag.moves?.()]);
       const { store } = playground;
       const hasOtherViews = this.#frameKey('') !== this.#drawnKey.replace(/[^,]*$/, '');
       if (hasOtherViews && !this.#tag.isLight?.()) await store.loader.prepareAllViews();
-      const kit = await loadKit(language);
+      const loadedCode = await loadCode(language);
       if (!request.isLatest || playground !== this.playground) return;
       this.#drawnKey = this.#frameKey(language);
-      playground.remount(moves ? moves.withMoves(kit) : kit);
+      playground.remount(moves ? moves.withMoves(loadedCode) : loadedCode);
     } catch (error) {
       this.#notifyDownloadFailure(error);
     }

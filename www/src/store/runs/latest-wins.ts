@@ -4,7 +4,7 @@ export interface RequestToken {
 }
 
 /** Asynchronous requests of which the latest one wins. */
-export class Requests {
+export class LatestWins {
   #latest = { isLatest: true };
 
   /** The token that the next `begin` or `cancel` supersedes. */

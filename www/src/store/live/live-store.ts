@@ -23,7 +23,7 @@ import { onBranch } from './stored-goals.js';
  * The parts of the store that need the engine. The application passes this class to its store, and a recorded figure
  * downloads it when it switches to the engine.
  */
-export class Workbench {
+export class LiveStore {
   readonly branches = new BranchBook();
   readonly breakpoints = new Breakpoints();
   readonly author = new AuthorState();

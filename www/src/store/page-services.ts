@@ -16,7 +16,7 @@ export interface Markup {
 }
 
 /** What the store needs from the page. */
-export interface Host {
+export interface PageServices {
   /** Gives the player its frames. */
   scheduler: Scheduler;
   markup: Markup;

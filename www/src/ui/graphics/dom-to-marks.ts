@@ -21,7 +21,7 @@ interface Place {
 }
 
 /** A snapshot of an SVG or HTML element and its descendants, in the theme's colors and at its layout size. `null` if it is not displayed. */
-export function pictured(element: Element): Picture | null {
+export function marksFromDom(element: Element): Picture | null {
   const { left, top, width, height } = element.getBoundingClientRect();
   if (width === 0 || height === 0) return null;
   const scale = screenScale(element);

@@ -2,7 +2,7 @@ import type { Run } from '../engine/run.js';
 import type { CoreStrings } from '../i18n/index.js';
 import type { FigureOptions } from '../scenario/presentation/figure.js';
 import type { Command } from '../store/commands/commands.js';
-import type { Workbench } from '../store/live/workbench.js';
+import type { LiveStore } from '../store/live/live-store.js';
 import type { Store } from '../store/store.js';
 import type { UiState } from '../store/ui-state.js';
 import type { PanelContext, RunPanel } from '../ui/panel.js';
@@ -14,7 +14,7 @@ import type { Shell } from './shell.js';
 export type LookKind = 'application' | 'figure' | 'lesson' | 'challenge';
 
 /** What a shell shows, and how it is operated. The application, a figure, a baseline design and a challenge each supply one. */
-export interface Look extends Panels {
+export interface PanelLayout extends Panels {
   kind: LookKind;
   styles: CSSStyleSheet;
   /** The markup around the panels. Each `data-slot` is the root of the panel of that name, and Lit leaves its children alone. */
@@ -49,10 +49,10 @@ export interface FrameProps {
 }
 
 /** The code and strings that an element has downloaded, for one language. */
-export interface Kit {
+export interface LoadedCode {
   t: CoreStrings;
   /** Absent in a recorded figure. */
-  Workbench?: typeof Workbench;
+  LiveStore?: typeof LiveStore;
   /** `figure` is `null` if the element asks for the application. */
-  look(store: Store, figure: FigureOptions | null, root: ShadowRoot): Look;
+  look(store: Store, figure: FigureOptions | null, root: ShadowRoot): PanelLayout;
 }
