@@ -1,7 +1,6 @@
 // The picture that the first page shows until its figure has loaded. www/app/landing/hero.css lays it out.
 
 import { FIGURE, story } from '../../../www/app/landing/story.js';
-import { figureOf } from '../../../www/src/element/attributes.js';
 import { moveLabels } from '../../../www/src/moves/labels.js';
 import { escaped } from '../../../www/src/publish/bake/page/html.js';
 import { asElement, runsIn } from '../../../www/src/publish/bake/recording.js';
@@ -14,6 +13,7 @@ import { withTapTargets } from '../../../www/src/publish/poster/taps.js';
 import type { PosterMoment } from '../../../www/src/publish/poster/view.js';
 import { recordFigure } from '../../../www/src/publish/record-figure.js';
 import type { FigureOptions } from '../../../www/src/scenario/presentation/figure.js';
+import { figureOf } from '../../../www/src/shell/markup.js';
 import type { Language } from '../../../www/src/util/language.js';
 
 /** The figure's stage on a phone and on a laptop. With a ring for each, the servers stay in place when the figure takes over. */

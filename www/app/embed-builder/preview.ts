@@ -1,12 +1,12 @@
 // The live figure of the builder, and what the form and the code need to know about it.
 
 import type { Scenario } from '../../src/analysis/index.js';
-import { figureOf } from '../../src/element/attributes.js';
 import type { Language } from '../../src/i18n/index.js';
 import { checkPlayable } from '../../src/moves/check.js';
 import type { Caption } from '../../src/publish/captions/annotations.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { momentsOfLines, withoutOption } from '../../src/scenario/text-form/editing.js';
+import { figureOf } from '../../src/shell/markup.js';
 import { linesOf } from '../../src/store/sources/source.js';
 import { exposeAsRaft } from '../console.js';
 import { createFigure, type Figure } from '../embed/figure.js';

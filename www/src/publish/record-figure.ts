@@ -1,6 +1,6 @@
 // Records a figure for the attribute `recorded`. It works in Node and in a page.
 
-import { type Attributes, figureOf, sourceOf } from '../element/attributes.js';
+import { sourceOf } from '../element/attributes.js';
 import { can } from '../engine/run.js';
 import { checkPlayable } from '../moves/check.js';
 import { checkAllow } from '../scenario/presentation/allow.js';
@@ -12,6 +12,7 @@ import { MAX_LENGTH, MAX_STEPS } from '../scenario/recorded/format.js';
 import { recordedError } from '../scenario/recorded/reasons.js';
 import { type RecordOptions, record } from '../scenario/recorded/record.js';
 import { optionsIn, optionsInFile } from '../scenario/text-form/options.js';
+import { type Attributes, figureOf } from '../shell/markup.js';
 import { onlyTextForm } from '../store/sources/file-text.js';
 import { openSource, type Source } from '../store/sources/source.js';
 import { runAhead } from '../store/story/story.js';

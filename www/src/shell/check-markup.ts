@@ -1,7 +1,7 @@
-import { figureOf } from '../element/attributes.js';
-import { checkKeywords } from '../scenario/presentation/keywords.js';
 import { pageError } from '../scenario/reasons.js';
 import type { Source } from '../store/sources/source.js';
+import { checkKeywords } from './keywords.js';
+import { figureOf } from './markup.js';
 
 /** The fields of a source that name a run. */
 const ORIGINS = 'text script file src scenario recorded challenge servers spares seed preset'.split(' ');

@@ -3,7 +3,7 @@
 // A poster remembers a tap without JavaScript: each server has a circle with `tabindex="-1"`, and a style shows its `:focus`.
 // The element reads the tap from there, and carries it out when the run is shown.
 
-import { textOf } from '../../element/attributes.js';
+import { textOf } from '../../shell/markup.js';
 import type { LoadedCode, PanelLayout } from '../../shell/panel-layout.js';
 import { ReaderMoves } from '../../store/live/reader-moves.js';
 import type { Store } from '../../store/store.js';

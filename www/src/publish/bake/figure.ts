@@ -1,11 +1,11 @@
 // Decides what becomes of one block or element, and which files it needs.
 
-import { figureOf } from '../../element/attributes.js';
 import { decodeText } from '../../engine/formats/decode.js';
 import { checkAllow } from '../../scenario/presentation/allow.js';
-import { checkKeywords } from '../../scenario/presentation/keywords.js';
 import { withLineEndAdvice } from '../../scenario/text-form/advice/line-ends.js';
 import { optionsIn, optionsInFile } from '../../scenario/text-form/options.js';
+import { checkKeywords } from '../../shell/keywords.js';
+import { figureOf } from '../../shell/markup.js';
 import { onlyTextForm } from '../../store/sources/file-text.js';
 import { type Language, languageIn } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';

@@ -1,6 +1,6 @@
 // Which parts of the package a recorded figure needs. It works in Node and in a page.
 
-import { figureOf, playsRecorded } from '../../element/attributes.js';
+import { playsRecorded } from '../../element/attributes.js';
 import { can } from '../../engine/run.js';
 import { drawingHost } from '../../figure/layout/figure-frame.js';
 import { displayOf } from '../../scenario/presentation/display.js';
@@ -15,6 +15,7 @@ import {
 import { timeIn } from '../../scenario/presentation/story.js';
 import type { RecordedRun } from '../../scenario/recorded/recorded-run.js';
 import { buttonsIn } from '../../scenario/text-form/parser/button-line.js';
+import { figureOf } from '../../shell/markup.js';
 import { canServeFigure } from '../../store/sources/recording-in-figure.js';
 import type { Language } from '../../util/language.js';
 import { mostRows } from '../../views/ring/voters/room.js';

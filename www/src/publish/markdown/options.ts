@@ -2,10 +2,10 @@
 
 import { failureOf } from '../../engine/error.js';
 import { nearestName } from '../../engine/spelling.js';
-import { KEYWORDS } from '../../scenario/presentation/keywords.js';
 import { optionsIn } from '../../scenario/text-form/options.js';
 import { inLine } from '../../scenario/text-form/parser/line.js';
 import { textError } from '../../scenario/text-form/reasons.js';
+import { KEYWORDS } from '../../shell/keywords.js';
 import type { Attributes } from './markup.js';
 
 const NUMBERS = { height: '300', speed: '0.1' };

@@ -1,9 +1,9 @@
 // Reads the attributes and the recording of a figure outside an element. It works in Node and in a page.
 
-import type { Attributes as AttributeReader } from '../../element/attributes.js';
 import { RecordedRun } from '../../scenario/recorded/recorded-run.js';
 import { languageOfCaptions } from '../../scenario/text-form/caption-language.js';
 import { optionsIn } from '../../scenario/text-form/options.js';
+import type { Attributes as AttributeReader } from '../../shell/markup.js';
 import { type Language, languageIn } from '../../util/language.js';
 import type { Attributes } from '../markdown/markup.js';
 

@@ -1,7 +1,7 @@
 // A figure's moment, or several as panels, as one SVG document that stands alone.
 
-import { figureOf } from '../../element/attributes.js';
 import { type FigureOptions, showsTitle } from '../../scenario/presentation/figure.js';
+import { figureOf } from '../../shell/markup.js';
 import { prepareForFigure } from '../../store/sources/recording-in-figure.js';
 import { runAhead } from '../../store/story/story.js';
 import { COLOURS } from '../../ui/graphics/palette.js';

@@ -1,9 +1,9 @@
 // The replies that a figure and its poster draw at a caption.
 
 import { expect, test } from 'vitest';
-import { figureOf } from '../../../element/attributes.js';
 import { MESSAGE_KIND } from '../../../engine/frame.js';
 import type { FigureOptions } from '../../../scenario/presentation/figure.js';
+import { figureOf } from '../../../shell/markup.js';
 import { messagesAtRest } from '../../../ui/cluster/at-rest.js';
 import { asElement, runsIn } from '../../bake/recording.js';
 import { record } from '../../markdown/recorder.js';

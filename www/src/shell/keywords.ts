@@ -1,9 +1,9 @@
 // Checks the attributes whose value is one of a few keywords.
 
-import { closestName } from '../../engine/spelling.js';
-import { TABS } from '../../store/tabs.js';
-import { pageError } from '../reasons.js';
-import { KEYWORD_ATTRIBUTES, normalValue } from './attribute-values.js';
+import { closestName } from '../engine/spelling.js';
+import { KEYWORD_ATTRIBUTES, normalValue } from '../scenario/presentation/attribute-values.js';
+import { pageError } from '../scenario/reasons.js';
+import { TABS } from '../store/tabs.js';
 
 export const KEYWORDS: Record<(typeof KEYWORD_ATTRIBUTES)[number], readonly string[]> = {
   controls: ['none', 'mini', 'full'],
