@@ -23,6 +23,7 @@ const COMMON = anyModule(
   'util/clipboard',
   'i18n/index',
   ...NUMBER_WORDS,
+  'engine/ancestry',
   'engine/frame',
   'engine/formats/link',
   'engine/run',
