@@ -65,7 +65,7 @@ describe.for(PLACES)('in $place at $width px', ({ place, width, height }) => {
     await type(element, 'name', 'Ann');
     await element.page().keyboard.press('Escape');
     await element.locator('input[name="key"]').waitFor({ state: 'hidden' });
-    await expect.poll(() => element.locator('.next-write').getAttribute('data-text')).toBe('name = Ann');
+    await expect.poll(() => element.locator('.next-write').getAttribute('data-text')).toBe('name=Ann');
     for (const name of ['write', 'read', 'write']) await element.locator(`[data-do="${name}"]`).click();
     await expect.poll(() => requests(element)).toEqual(['name = Ann', 'read name', 'name = 1']);
   });

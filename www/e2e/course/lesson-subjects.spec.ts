@@ -80,5 +80,5 @@ test('the question about the joint configuration shows the partition that it nam
   const { page, figure } = await open('joint-consensus.html#step=2');
   await page.locator('.controls > .next').click();
   await page.locator('.asked', { hasText: 'has cut off S4 and S5' }).waitFor();
-  await figure.locator('.island').first().waitFor();
+  await figure.locator('.wall').waitFor();
 });
