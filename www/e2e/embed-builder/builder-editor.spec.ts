@@ -131,8 +131,8 @@ test('a stored text that now has an error opens whole, with the error at its lin
   const text = 'servers 3\nelect S1\nappend order #12\n> Appended.';
   const { page } = await open(text);
   await page.locator('.cm-problem', { hasText: 'append "order #12"' }).waitFor();
-  await expect(page.locator('.cm-line.cm-error').allTextContents()).resolves.toEqual(['append order #12']);
-  await expect(textOf(page)).resolves.toBe(text);
+  await expect.poll(() => page.locator('.cm-line.cm-error').allTextContents()).toEqual(['append order #12']);
+  await expect.poll(() => textOf(page)).toBe(text);
 });
 
 test('the preview follows the cursor, and the code does not', async () => {
