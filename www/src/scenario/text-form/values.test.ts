@@ -15,6 +15,7 @@ test.each([
   ['write x := 1', 'x', '1'],
   ['write "x:"=1', 'x:', '1'],
   ['write "x+"=1', 'x+', '1'],
+  ['write x = :)', 'x', ':)'],
   ['write x = [1]', 'x', '[1]'],
   ['write a[0] = {to: [1, 2]} to S1', 'a[0]', '{to: [1, 2]}'],
   [`write x = "'tis"`, 'x', "'tis"],

@@ -15,7 +15,6 @@ test.each([
   ['partition S1 S2 and S3 S4', 'partition S1 S2 | S3 S4'],
   ['partition：S1、S2，S3、S4', 'partition S1 S2 | S3 S4'],
   ['partition S1 S2，S3 S4', 'partition S1 S2 | S3 S4'],
-  ['partition S1 | S2; S3', 'partition S1 | S2 | S3'],
   ['split vote (S1 S4) (S3 S2)', 'split-vote S1 S4 | S3 S2'],
   ['partition S1 S2, S3 S4', 'partition S1 S2 | S3 S4'],
   ['split-vote (S1 S2) (S3 S4)', 'split-vote S1 S2 | S3 S4'],

@@ -26,17 +26,22 @@ export const separateGroups = (line: Line): void => separate(line, line.code.rep
 export const separateLogs = (line: Line): void =>
   separate(line, withoutBoxes(line.code.replace(COMMAND, '')).replace(EMPTY_BRACKETS, '[-]'));
 
-/** The groups that brackets form in a list that should have none, with `|` between them. */
+/** The groups that punctuation forms in a list that should have none, with `|` between them. */
 export function unwantedGroups(list: string): string | undefined {
-  const groups = splitAt(itemsOf(list), 'bracket');
+  const items = itemsOf(list);
+  const groups = splitAt(items, outerSeparators(items)[0]);
   return groups.length > 1 ? groups.join(' | ') : undefined;
 }
 
 function separate(line: Line, list: string): void {
   const parts = list.split('|').map(itemsOf);
-  // Beside `|`, commas and spaces are inside a group.
-  const groups = parts.flatMap((items) => (parts.length > 1 ? splitAt(items, 'bracket') : groupsOf(items, line)));
-  if (groups.length > parts.length) line.continueWith(groups.join(' | '));
+  const readingBy = (outer: Separator | undefined) => parts.flatMap((items) => splitAt(items, outer)).join(' | ');
+  // Beside `|`, commas and spaces are inside a group, and brackets may be too.
+  const separators = parts.length > 1 ? (['bracket', undefined] as const) : outerSeparators(parts.flat());
+  const [reading = '', other] = new Set(separators.map(readingBy));
+  const command = COMMAND.exec(line.code)?.[0];
+  if (other) throw line.error('ambiguousGroups', { one: `${command} ${reading}`, other: `${command} ${other}` });
+  if (reading !== readingBy(undefined)) line.continueWith(reading);
 }
 
 /** Joins the boxes of each log: all between two `|`, or else those that touch. */
@@ -66,21 +71,22 @@ function separatorOf(gap: string): Separator {
   return ' ';
 }
 
-/** A list with one kind of separator is one group. Otherwise the widest kind separates groups, unless another is rarer. */
-function groupsOf(items: Item[], line: Line): string[] {
-  // The last item of a list may follow an "and".
-  const between = items.slice(1, items.at(-1)?.separator === 'and' ? -1 : undefined).map((item) => item.separator);
+/**
+ * The kinds of separator that may stand between groups. A list with one kind is one group. Otherwise it is the widest kind, and also
+ * any kind that is rarer.
+ */
+function outerSeparators(items: Item[]): Separator[] {
+  const between = items.slice(1).map(({ separator }) => separator);
+  // The last item of a list may follow its only "and".
+  if (between.indexOf('and') === between.length - 1) between.pop();
   const count = (kind: Separator): number => between.filter((one) => one === kind).length;
   const [widest, ...others] = SEPARATORS.filter((kind) => count(kind) > 0);
-  if (!widest || widest === 'bracket' || others.length === 0) return splitAt(items, 'bracket');
-  const rarer = others.find((kind) => count(kind) < count(widest));
-  if (!rarer) return splitAt(items, widest);
-  const lineOf = (kind: Separator) => `${COMMAND.exec(line.code)?.[0]} ${splitAt(items, kind).join(' | ')}`;
-  throw line.error('ambiguousGroups', { one: lineOf(widest), other: lineOf(rarer) });
+  if (!widest || widest === 'bracket' || others.length === 0) return ['bracket'];
+  return [widest, ...others.filter((kind) => count(kind) < count(widest))];
 }
 
 /** The groups, each with spaces between its items. */
-function splitAt(items: Item[], outer: Separator): string[] {
+function splitAt(items: Item[], outer: Separator | undefined): string[] {
   const groups: string[][] = [[]];
   for (const [at, { text, separator }] of items.entries()) {
     if (at > 0 && separator === outer) groups.push([]);

@@ -84,19 +84,23 @@ function withClauses(start: Omit<Request, 'client' | 'isLocal' | 'waits'>, line:
 /** Takes a text in quotes, or a word with all that it has in brackets, such as `f(a, b)`. */
 function takeWord(line: Line, from: number): Span {
   const rest = line.plain.slice(from);
-  const length = STARTS_QUOTED.exec(rest)?.[0].length ?? wordLength(rest, line);
+  const length = STARTS_QUOTED.exec(rest)?.[0].length ?? wordLength(line, from);
   line.continueAt(from);
   if (length === 0 || /^(#|\/\/)/.test(rest)) throw line.unexpected();
   line.continueAt(from + length);
   return { from, end: from + length };
 }
 
-function wordLength(text: string, line: Line): number {
+function wordLength(line: Line, from: number): number {
+  const [before, text] = [line.plain.slice(0, from), line.plain.slice(from)];
+  // A closing bracket ends the word only if it closes one before the word, as in `write(x = 1)`.
+  const isEnclosed = before.split(/[[({]/).length > before.split(/[\])}]/).length;
   let depth = 0;
   for (const { 0: sign, index } of text.matchAll(/[\s=|,、;。{}[\]()]/g)) {
+    const closes = ')]}'.includes(sign);
     if ('([{'.includes(sign)) depth++;
-    else if (depth === 0) return index;
-    else if (')]}'.includes(sign)) depth--;
+    else if (depth > 0 && closes) depth--;
+    else if (depth === 0 && (isEnclosed || !closes)) return index;
   }
   if (depth > 0) throw line.error('openBracket', { word: text });
   return text.length;
