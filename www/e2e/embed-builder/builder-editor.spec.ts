@@ -114,6 +114,7 @@ test('a mistake is shown at its line, the last figure stays, and there is no cod
   for (const [line, hasText] of Object.entries({
     'elcet S1': 'mean "elect"?',
     'show rng': 'mean "ring"?',
+    'theme drak': 'mean "dark"?',
     'crash S9': 'S9',
   })) {
     await replaceText(page, `servers 3\n${line}\nheal`);
@@ -122,8 +123,8 @@ test('a mistake is shown at its line, the last figure stays, and there is no cod
     await caption(page, '<b>Written</b>').waitFor();
     await expect.poll(() => code(page)).toBe('');
   }
-  await replaceText(page, 'theme drak\nelect S1\ntimeout S1');
-  await expect.poll(() => page.locator('.cm-line.cm-warning').allTextContents()).toEqual(['theme drak', 'timeout S1']);
+  await replaceText(page, 'elect S1\ntimeout S1');
+  await expect.poll(() => page.locator('.cm-line.cm-warning').allTextContents()).toEqual(['timeout S1']);
   await expect.poll(() => code(page)).toContain('timeout S1');
 });
 
