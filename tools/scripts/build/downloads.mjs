@@ -40,6 +40,9 @@ const COMMON = anyModule(
   'analysis/cluster/invariants',
   'analysis/cluster/majority',
   'scenario/reasons',
+  'scenario/text-form/detect',
+  'shell/keywords',
+  'store/sources/file-text',
   'analysis/cluster/rules',
   'analysis/cluster/spares',
   'analysis/clients/stale-reads',
@@ -75,6 +78,7 @@ export const SITE_CHUNKS = [
     test: anyModule(
       'engine/error',
       'engine/arguments',
+      'scenario/presentation/attribute-values',
       'util/capitalize',
       'util/key-event',
       'util/language',

@@ -206,7 +206,8 @@ test('a closed element runs, whatever its poster holds', async () => {
 test('a figure with only a scenario has run its script ahead, and has Back and Next', async () => {
   const { page, problems } = await post('<raft-playground scenario="figure-8"></raft-playground>');
   const figure = page.locator('raft-playground');
-  await figure.getByRole('button', { name: 'Next', exact: true }).waitFor();
+  await figure.locator('[data-do="previous"]').waitFor();
+  await figure.locator('[data-do="next"]').waitFor();
   const reached = figure.evaluate(({ cluster }: Figure) => {
     cluster?.seek(20);
     return cluster?.frame().header.step;
