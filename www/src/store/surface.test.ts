@@ -22,7 +22,7 @@ test.each<[name: SurfaceName, other: SurfaceName, gains: Offer[], loses: Offer[]
   ],
   ['secondRun', 'lesson', ['diagramShowsStory'], ['hasLegend', 'checksEachMoment', 'canAct']],
   ['challenge', 'lesson', [], ['thinsMessages']],
-  ['build', 'embedded', [], ['hasRoundRing', 'hasActionBar', 'hasTour']],
+  ['build', 'embedded', [], ['hasRoundRing', 'isSandbox', 'hasActionBar', 'hasTour']],
   ['site', 'embedded', ['ownsPage', 'servesDebugEngine'], []],
 ])('how %s differs from %s', (name, other, gains, loses) => {
   expect({ gains: beyond(name, other), loses: beyond(other, name) }).toEqual({ gains, loses });

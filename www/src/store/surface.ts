@@ -85,6 +85,8 @@ const OFFERS = {
   hasGestures:         [_,      _,      _,        _,        _,        _,        X,      X,       X],
   /** What the user selects is marked, and shown in the panels beside the stage. */
   hasInspector:        [_,      _,      _,        _,        _,        _,        X,      X,       X],
+  /** It is the Sandbox, on the site or in a post: it narrates the user's moves, and Undo covers them. */
+  isSandbox:           [_,      _,      _,        _,        _,        _,        _,      X,       X],
   /** The action bar has Heal, and the controls of the scenario lie over the stage. */
   hasActionBar:        [_,      _,      _,        _,        _,        _,        _,      X,       X],
   /** A membership change goes on by itself. Otherwise only its recorded requests are replayed. */

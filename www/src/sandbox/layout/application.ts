@@ -147,7 +147,7 @@ export function applicationLook(store: Store, t: Strings, panels: Panels, main: 
   /** Under Events, the drawing of the selected server would only take room from the list. */
   const hasRoomForDrawing = () => state.tab === 'inspect' || (state.tab === 'events' && state.focus?.kind !== 'server');
   const hasViolations = computed(() => (store.run?.frame().header.violations ?? 0) > 0);
-  const isEmbedded = () => store.surface.hasActionBar && !store.surface.ownsPage && store.cluster !== null;
+  const isEmbedded = () => store.surface.isSandbox && !store.surface.ownsPage && store.cluster !== null;
   const instant = computed(() => {
     const header = store.run?.frame().header;
     const isWatched = isInSandbox(store) && state.speed < SLOW_MOTION && !store.player?.isFastForwarding;

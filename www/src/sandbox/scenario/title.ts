@@ -7,7 +7,7 @@ import { countMembers } from './cluster-size.js';
 export const mount = ({ store, root, t }: PanelContext<Strings>): RunPanel => ({
   update(run) {
     const { id, title, cluster } = store.summary.scenario;
-    const isSize = (id === 'free' || store.surface.hasActionBar) && title.en === `${cluster.servers} servers`;
+    const isSize = (id === 'free' || store.surface.isSandbox) && title.en === `${cluster.servers} servers`;
     const counts = isSize ? countMembers(run) : undefined;
     const members = counts?.members || cluster.servers;
     const { leaving = 0, removed = 0 } = counts ?? {};

@@ -101,7 +101,7 @@ export class LiveStore {
   termStarts(): readonly TermStart[] | undefined {
     const store = this.#store;
     const { cluster } = store;
-    const applies = cluster && store.surface.hasActionBar;
+    const applies = cluster && store.surface.isSandbox;
     return applies ? memberTermStarts(cluster, store.summary.markers) : undefined;
   }
 

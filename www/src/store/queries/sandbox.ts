@@ -3,7 +3,7 @@ import { layoutOf } from '../tabs.js';
 
 /** Whether an application shows a `Cluster` in its Sandbox, as opposed to its Lab. */
 export const isInSandbox = (store: Store): boolean =>
-  store.surface.hasActionBar && store.cluster !== null && layoutOf(store.state.tab) === 'sandbox';
+  store.surface.isSandbox && store.cluster !== null && layoutOf(store.state.tab) === 'sandbox';
 
 /** Whether Add server skips the learner. */
 export const addsVoterAtOnce = (store: Store): boolean =>
