@@ -1,6 +1,6 @@
 // Sets up what is missing, and runs checks. nightly.mjs has the slowest ones.
 //
-// Without arguments (`npm test`), it runs the list in checks/basic-tests.mjs. `--ci` runs the rest of the quick tier, and the
+// Without arguments (`npm test`), it runs the tests with the tag `basic`. `--ci` runs the rest of the quick tier, and the
 // slow unit tests at their size for CI, all on the quick build. `--full` runs the full tier, which is the gate of a release.
 // `node tools/scripts/test.mjs rust web` runs these groups, whole: lint, rust, web, e2e, package, firefox.
 // The group slow-unit is the slow unit tests at their full size, on the optimised engine.
@@ -15,10 +15,15 @@ import { buildSite } from './build/site.mjs';
 import { explanation, together } from './build/step.mjs';
 import { buildWasm, fetchCrates } from './build/wasm.mjs';
 import { wasmToolchain } from './build/wasm-toolchain.mjs';
-import { BASIC_CRATE } from './checks/basic-tests.mjs';
+import {
+  BASIC_CRATE,
+  basicBrowserTests,
+  basicUnitTests,
+  otherBrowserTests,
+  otherUnitTests,
+} from './checks/basic-tests.mjs';
 import { ensureBrowser } from './checks/browsers.mjs';
 import { goFormat } from './checks/go-checks.mjs';
-import { listedBrowserTests, listedUnitTests, otherBrowserTests, otherUnitTests } from './checks/listed-tests.mjs';
 import * as rust from './checks/rust-checks.mjs';
 import { scriptTypes } from './checks/script-types.mjs';
 import { Tally } from './checks/tally.mjs';
@@ -95,11 +100,11 @@ async function basicChecks(toolchain) {
       await installPackages();
       await buildWasm(toolchain, { quick: true });
       await buildSite().then(buildPackage);
-      await tally.check('unit tests', listedUnitTests);
+      await tally.check('unit tests', basicUnitTests);
     },
   );
   await ensureBrowser('chromium');
-  await tally.check('end-to-end tests in Chromium', listedBrowserTests);
+  await tally.check('end-to-end tests in Chromium', basicBrowserTests);
   console.log(
     '\nLeft out: format, lint, types, the tests of raft-sim, and the other unit, browser and package tests. `npm run test:ci` runs them.',
   );

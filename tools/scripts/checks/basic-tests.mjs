@@ -1,101 +1,27 @@
-// Everything that `npm test` runs: enough to show that the protocol and the three uses work on this machine.
-// `npm run test:ci` runs every test that is not listed, so a new test needs no entry. Paths are below www/.
+// What `npm test` runs: enough to show that the protocol and the three uses work on this machine.
+// A test belongs to it by the tag `basic`. `npm run test:ci` runs the others.
 
-/** Its quick tests, its doc tests and its build without `std`. The tests below run the simulator as wasm. */
+import { readFileSync } from 'node:fs';
+import { listFolder } from '../build/folders.mjs';
+import { at } from '../build/paths.mjs';
+import { QUICK_UNIT_TESTS, vitest } from './web-checks.mjs';
+
+/** Its quick tests, its doc tests and its build without `std`. The tagged tests run the simulator as wasm. */
 export const BASIC_CRATE = 'raft-core';
 
-/** The quick tests of these files. */
-export const BASIC_UNIT_TESTS = [
-  'src/debugger/devtools.test.ts',
-  'src/debugger/debug-engine/deciding-event.test.ts',
-  'src/debugger/debug-engine/deciding-visit.test.ts',
-  'src/debugger/driver.test.ts',
-  'src/debugger/guesses.test.ts',
-  'src/debugger/debug-engine/repeat-moves.test.ts',
-  'src/debugger/debug-engine/shadow.test.ts',
-  'src/debugger/debug-engine/trace-lines.test.ts',
-  'src/engine/engine.test.ts',
-  'src/engine/baseline-run.test.ts',
-  'src/engine/formats/export.test.ts',
-  'src/engine/formats/link.test.ts',
-  'src/engine/manual.test.ts',
-  'src/engine/formats/transcript.test.ts',
-  'src/engine/validation.test.ts',
-  'src/analysis/algorithm/explain.test.ts',
-  'src/scenario/presentation/caption-parts.test.ts',
-  'src/scenario/presentation/display.test.ts',
-  'src/scenario/given-logs.test.ts',
-  'src/scenario/presentation/highlight.test.ts',
-  'src/analysis/events/latest-events.test.ts',
-  'src/scenario/presentation/log-cells.test.ts',
-  'src/analysis/cluster/majority.test.ts',
-  'src/analysis/milestones/milestones.test.ts',
-  'src/analysis/reach/link-history.test.ts',
-  'src/analysis/run.test.ts',
-  'src/analysis/cluster/spares.test.ts',
-  'src/analysis/events/timeline-marks.test.ts',
-  'src/moves/next-change/changes.test.ts',
-  'src/engine/node/node.test.ts',
-  'testing/releases/release.test.ts',
-  'testing/releases/released-behaviour.test.ts',
-  'src/engine/scenarios.test.ts',
-  'src/store/breakpoints.test.ts',
-  'src/store/queries/causal-lookup.test.ts',
-  'src/store/sharing/link-text.test.ts',
-  'src/store/queries/marker-feed.test.ts',
-  'src/store/queries/modified.test.ts',
-  'src/store/live/operator.test.ts',
-  'src/store/panel-state.test.ts',
-  'src/store/playback/move-pace.test.ts',
-  'src/store/queries/quorum-finder.test.ts',
-  'src/store/sources/recorded-source.test.ts',
-  'src/store/queries/removed-servers.test.ts',
-  'src/store/runs/run-monitor.test.ts',
-  'src/store/sources/scenarios.test.ts',
-  'src/store/session/session.test.ts',
-  'src/store/sharing/sharing.test.ts',
-  'src/store/story/given-logs.test.ts',
-  'src/store/story/visible-state.test.ts',
-  'src/store/story/story.test.ts',
-  'src/store/runs/undo-stack.test.ts',
-  'src/scenario/text-form/advice/advice.test.ts',
-  'src/scenario/text-form/allow.test.ts',
-  'src/scenario/text-form/parser/buttons.test.ts',
-  'src/scenario/text-form/advice/doubts.test.ts',
-  'src/scenario/text-form/editing.test.ts',
-  'src/scenario/text-form/parser/groups.test.ts',
-  'src/scenario/text-form/names.test.ts',
-  'src/scenario/text-form/posts.test.ts',
-  'src/scenario/text-form/parser/separators.test.ts',
-  'src/scenario/text-form/text-form.test.ts',
-  'src/scenario/text-form/values.test.ts',
-  'src/scenario/text-form/compiler/versions.test.ts',
-  'src/engine/worker/workshop-logs.test.ts',
-  'src/engine/worker/workshop.test.ts',
-];
+const FOLDERS = ['www', 'course', 'tools/scripts'];
+const TAG = /@module-tag basic\b|\btags: (\[[^\]]*)?'basic'/;
 
-/** @type {[file: string, title: string][]} */
-export const BASIC_BROWSER_TESTS = [
-  ['e2e/site/site.spec.ts', '/#sandbox loads under a sub-path and a strict content security policy'],
-  ['e2e/site/site.spec.ts', '/blog-post.html loads under a sub-path and a strict content security policy'],
-  [
-    'e2e/sandbox/sandbox-controls.spec.ts',
-    'Next change tells an election in three presses, and says when nothing changes',
-  ],
-  ['e2e/sandbox/sandbox.spec.ts', 'after a snapshot, a new server gets InstallSnapshot'],
-  ['e2e/sandbox/sandbox.spec.ts', 'a joint change goes from three voters to five'],
-  [
-    'e2e/sandbox/share.spec.ts',
-    'the copied link says its length and opens the run at its moment with what was selected',
-  ],
-  [
-    'e2e/course/lesson.spec.ts',
-    'a lesson steps on and back, asks first, runs without its rule, and takes a learner back',
-  ],
-  ['e2e/embed-builder/html-file.spec.ts', 'a run becomes a file that plays offline, and reopens with its captions'],
-  ['e2e/debugger/console.spec.ts', 'a lesson has the console API'],
-  [
-    'e2e/debugger/debug-run.spec.ts',
-    'Play stops at each truncation of Figure 8, once with a condition, and never in a seek',
-  ],
-];
+/** Vitest would import every test file to find a tag, which takes longer than these tests. */
+const taggedFiles = () =>
+  FOLDERS.flatMap((folder) => listFolder(at(folder), { recursive: true }).map((name) => at(folder, name))).filter(
+    (file) => /\.(test|spec)\.ts$/.test(file) && TAG.test(readFileSync(file, 'utf8')),
+  );
+
+export const basicUnitTests = () => vitest('unit', `basic and ${QUICK_UNIT_TESTS}`, taggedFiles());
+
+export const otherUnitTests = () => vitest('unit', `not basic and ${QUICK_UNIT_TESTS}`);
+
+export const basicBrowserTests = () => vitest('e2e', 'basic and quick', taggedFiles());
+
+export const otherBrowserTests = () => vitest('e2e', 'not basic and quick');

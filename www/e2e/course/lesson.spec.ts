@@ -97,7 +97,7 @@ const finishedLessons = async (page: Page) =>
   JSON.parse((await page.evaluate(() => localStorage.getItem('raft-playground:finished-lessons'))) ?? '[]');
 
 test('a lesson steps on and back, asks first, runs without its rule, and takes a learner back', {
-  tags: 'quick',
+  tags: ['basic', 'quick'],
 }, async () => {
   const run = runOf('stale-read');
   const off = runOf('stale-read', 'main/off');

@@ -58,7 +58,7 @@ test('isolate and inspect do what the menu of a server does', async () => {
   expect(problems).toEqual([]);
 });
 
-test('a lesson has the console API', { tags: 'quick' }, async () => {
+test('a lesson has the console API', { tags: ['basic', 'quick'] }, async () => {
   const { page, problems } = await open('learn/election-restriction.html');
   await expect(stepIntoVote(page)).resolves.toBe('voteGranted');
   expect(problems).toEqual([]);

@@ -44,7 +44,7 @@ async function openWithDebugger(address: string) {
 }
 
 test('Play stops at each truncation of Figure 8, once with a condition, and never in a seek', {
-  tags: ['quick', 'chromium'],
+  tags: ['basic', 'quick', 'chromium'],
 }, async () => {
   const { page, problems, pauses, pauseAfter, evaluate, resume, breakAt } =
     await openWithDebugger('#scenario=figure-8');

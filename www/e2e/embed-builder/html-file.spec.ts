@@ -62,7 +62,9 @@ const drop = (target: Locator, text: string) =>
     node.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, composed: true, cancelable: true }));
   }, text);
 
-test('a run becomes a file that plays offline, and reopens with its captions', { tags: 'quick' }, async () => {
+test('a run becomes a file that plays offline, and reopens with its captions', {
+  tags: ['basic', 'quick'],
+}, async () => {
   const { page, problems } = await site.visit('#servers=5&seed=1&preset=paper', { reducedMotion: 'reduce' });
   const sandbox = await ready(page);
   await sandbox.evaluate((node: RaftPlayground) => node.step(30));

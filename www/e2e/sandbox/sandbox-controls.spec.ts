@@ -31,7 +31,9 @@ async function stepsAfter(key: string, presses: number): Promise<number[]> {
   return steps;
 }
 
-test('Next change tells an election in three presses, and says when nothing changes', { tags: 'quick' }, async () => {
+test('Next change tells an election in three presses, and says when nothing changes', {
+  tags: ['basic', 'quick'],
+}, async () => {
   await open();
   for (const sentence of ['times out', 'votes for', 'leads term 1']) {
     await button('Next change').click();

@@ -94,7 +94,7 @@ test('the address chooses the layout, whichever the restored session had', async
   }
 });
 
-test('a joint change goes from three voters to five', { tags: 'quick' }, async () => {
+test('a joint change goes from three voters to five', { tags: ['basic', 'quick'] }, async () => {
   await openPlaying();
   await click('[data-sheet="membership"]');
   for (const id of [4, 5]) await element.locator(`[name="voter"][value="${id}"]`).check();
@@ -104,7 +104,7 @@ test('a joint change goes from three voters to five', { tags: 'quick' }, async (
   expect(problems).toEqual([]);
 });
 
-test('after a snapshot, a new server gets InstallSnapshot', { tags: 'quick' }, async () => {
+test('after a snapshot, a new server gets InstallSnapshot', { tags: ['basic', 'quick'] }, async () => {
   await openPlaying();
   const [leader = 0] = await leaders();
   for (let i = 0; i < 3; i++) await click('[data-do="write"]');

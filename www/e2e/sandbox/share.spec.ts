@@ -57,7 +57,7 @@ async function drop(name: string, text: string, size = 0): Promise<void> {
 const notice = () => element.locator('.notice');
 
 test('the copied link says its length and opens the run at its moment with what was selected', {
-  tags: 'quick',
+  tags: ['basic', 'quick'],
 }, async () => {
   await open(undefined, { permissions: ['clipboard-read', 'clipboard-write'] });
   await element.locator('.share-sheet').press('4');

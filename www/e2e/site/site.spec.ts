@@ -7,7 +7,9 @@ import { useSite } from '../support/harness.js';
 const site = useSite();
 
 for (const path of ['#sandbox', 'blog-post.html']) {
-  test(`/${path} loads under a sub-path and a strict content security policy`, { tags: 'quick' }, async () => {
+  test(`/${path} loads under a sub-path and a strict content security policy`, {
+    tags: ['basic', 'quick'],
+  }, async () => {
     const { page, problems } = await site.visit(path);
     await page.waitForFunction(() => customElements.get('raft-playground') !== undefined);
     for (const element of await page.locator('raft-playground').all()) {

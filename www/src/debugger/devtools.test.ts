@@ -1,4 +1,5 @@
 // The console API on a headless cluster.
+// @module-tag basic
 
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';

@@ -1,4 +1,5 @@
 // The console's actions on a cluster without an element.
+// @module-tag basic
 
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { attach } from '../devtools.js';

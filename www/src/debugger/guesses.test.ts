@@ -1,4 +1,5 @@
 // What the console answers to calls that a user types without having read its reference.
+// @module-tag basic
 
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { attach } from '../devtools.js';

@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import { BaselineRun } from './baseline-run.js';
 import { ContrastCluster } from './contrast.js';

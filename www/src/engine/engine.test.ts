@@ -1,4 +1,5 @@
 // The headless API in Node: it refuses bad calls before they reach the engine, and changes nothing then.
+// @module-tag basic
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Cluster, type ClusterConfig, MEMBER, MESSAGE_KINDS, RaftError } from '../engine.js';

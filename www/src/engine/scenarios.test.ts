@@ -1,4 +1,5 @@
 // Every built-in experiment in the compiled engine, and their files against the published schema.
+// @module-tag basic
 
 import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';

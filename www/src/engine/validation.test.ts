@@ -1,4 +1,5 @@
 // Rust validates configurations, actions and conditions, with the readers of scenarios.
+// @module-tag basic
 
 import { expect, test } from 'vitest';
 import { Cluster, type RaftError } from '../engine.js';

@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import { Workshop } from '../workshop.js';
 import { safePrefixOf } from './given-logs.js';

@@ -1,4 +1,5 @@
 // A playing run stops right after the step that hits a breakpoint, however fast it plays.
+// @module-tag basic
 
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { BreakWhen } from '../analysis/lab/breakpoints.js';

@@ -1,4 +1,5 @@
 // Where panels were: what comes back, for which run, and what becomes of what is damaged.
+// @module-tag basic
 
 import { expect, test } from 'vitest';
 import { Cluster } from '../engine.js';

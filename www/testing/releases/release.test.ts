@@ -1,4 +1,5 @@
 // What the releases stored. Each wrote its own fixtures: never regenerate them.
+// @module-tag basic
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,7 @@
 // A stored text tells the story that it told in each release, and given logs are read as they were.
 // tools/scripts/record-behaviour.mjs wrote the fixtures with the
 // releases' own builds: never regenerate them.
+// @module-tag basic
 
 import { describe, expect, test } from 'vitest';
 import { observe } from '../../../tools/scripts/checks/behaviour.mjs';

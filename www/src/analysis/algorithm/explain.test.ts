@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { findAnchor } from '../../../../tools/scripts/build/core-places.mjs';

@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import { countVoters, isQuorum, quorumSize, weakestCount } from './majority.js';
 

@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import { staysSpare } from '../../sandbox/lab/author/steps.js';
 import type { Action, Scenario } from '../index.js';

@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test, vi } from 'vitest';
 import { atLessonStep } from '../../../testing/lesson-step.js';
 import { latestEvents } from './latest-events.js';

@@ -1,4 +1,5 @@
 // What the scrubber marks, and what there is to jump to.
+// @module-tag basic
 
 import { expect, test } from 'vitest';
 import type { Action, Marker } from '../index.js';

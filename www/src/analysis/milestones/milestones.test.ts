@@ -1,4 +1,5 @@
 // Compares the milestones of random runs with logs, frames and the client history, at every step.
+// @module-tag basic
 
 import { expect, test } from 'vitest';
 import { Random } from '../../../../course/challenges/exercises/random.js';

@@ -1,4 +1,5 @@
 // How links carry messages at a moment follows from what was done to them before it.
+// @module-tag basic
 
 import { afterEach, expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';

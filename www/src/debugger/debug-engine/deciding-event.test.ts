@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import type { StagingMove } from '../../analysis/staging-move.js';
 import { Cluster } from '../../engine.js';

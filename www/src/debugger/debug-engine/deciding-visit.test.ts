@@ -1,4 +1,5 @@
 // Where V8's debugger is after the pause of "Debug this" and one Step out.
+// @module-tag basic
 
 import nodeConsole from 'node:console';
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // Staging moves with breakpoints in Rust. e2e/debugger/debug-hits.spec.ts has the page and a real debugger.
+// @module-tag basic
 
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { attach } from '../../devtools.js';

@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test, vi } from 'vitest';
 import { Random } from '../../../../course/challenges/exercises/random.js';
 import { Cluster, RaftError } from '../../engine.js';

@@ -1,4 +1,5 @@
 // The values that the debug engine reads through its DWARF.
+// @module-tag basic
 
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';

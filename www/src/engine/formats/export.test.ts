@@ -1,4 +1,5 @@
 // Exports from JavaScript: every format there is, and nothing else.
+// @module-tag basic
 
 import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';

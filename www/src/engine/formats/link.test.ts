@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { deflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';

@@ -1,4 +1,5 @@
 // A long run is written and read in pieces, and is the same run for all that.
+// @module-tag basic
 
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';

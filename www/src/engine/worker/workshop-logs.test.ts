@@ -1,4 +1,5 @@
 // Given logs through the workshop. The analysis itself is tested in raft-sim.
+// @module-tag basic
 
 import { afterAll, expect, test } from 'vitest';
 import { givenLogs } from '../../i18n/zh/given-logs.js';

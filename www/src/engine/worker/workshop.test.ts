@@ -1,4 +1,5 @@
 // The workshop without a worker: verdicts, numbers and errors. `www/e2e/lab/workshop.spec.ts` sees it in a page.
+// @module-tag basic
 
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';

@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import { captionParts, unbrokenParts } from './caption-parts.js';
 

@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import { selectionIn } from '../../store/selection.js';
 import { displayIn, readDisplay, withDisplayLink } from './display.js';

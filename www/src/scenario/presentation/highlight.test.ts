@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import { RaftError } from '../../engine/error.js';
 import { CHART_IDS, DETAILS, hasClient, hasEntry, hasMessage, parseHighlight, reveals } from './highlight.js';

@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import type { LogEntryView } from '../../analysis/index.js';
 import { cellsOf, type LogRow } from './log-cells.js';

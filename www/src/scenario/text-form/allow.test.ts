@@ -1,4 +1,5 @@
 // The option line `allow`. `; ` separates lines.
+// @module-tag basic
 
 import { expect, test, vi } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';

@@ -1,4 +1,5 @@
 // What the text form gives an editor. ` / ` separates lines.
+// @module-tag basic
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';

@@ -1,4 +1,5 @@
 // Names in quotes. `; ` separates lines.
+// @module-tag basic
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';

@@ -1,4 +1,5 @@
 // The lines with which a text says what posts about Raft say. In tests, `; ` separates lines.
+// @module-tag basic
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../../course/challenges/exercises/random.js';

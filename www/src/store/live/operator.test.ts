@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import type { MembershipGoal } from '../../analysis/membership-request.js';
 import { Cluster, MEMBER } from '../../engine.js';

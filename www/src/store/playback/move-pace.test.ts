@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { compileButtons } from '../../moves/press.js';

@@ -1,4 +1,5 @@
 // What made a server what it is, is found also when that was long ago.
+// @module-tag basic
 
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';

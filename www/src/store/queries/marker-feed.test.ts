@@ -1,4 +1,5 @@
 // The feed of markers: never other than the cluster's, and nothing is fetched twice.
+// @module-tag basic
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';

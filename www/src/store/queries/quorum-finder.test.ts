@@ -1,4 +1,5 @@
 // Who elected and who committed is found in the events of a real run, at any moment of it.
+// @module-tag basic
 
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 // How free play shows a removed server that goes on campaigning.
+// @module-tag basic
 
 import { expect, onTestFinished, test } from 'vitest';
 import { readMembership } from '../../analysis/cluster/membership.js';

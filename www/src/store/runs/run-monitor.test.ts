@@ -1,4 +1,5 @@
 // What is said aloud of a run: elections, commits and violations; and where it stops.
+// @module-tag basic
 
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';

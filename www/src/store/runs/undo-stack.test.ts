@@ -1,4 +1,5 @@
 // After Undo, the branch that is shown goes on without its last action. Only Redo brings that back.
+// @module-tag basic
 
 import { expect, test } from 'vitest';
 import { openSandbox, play, reload, runOf, stepOf } from '../../../testing/sandbox-store.js';

@@ -1,4 +1,5 @@
 // What of a playground is kept for a reload, when there is too much of it, and when what was kept is damaged.
+// @module-tag basic
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

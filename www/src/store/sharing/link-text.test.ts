@@ -1,4 +1,5 @@
 // A link to a run of a built-in scenario is short, and brings the words with it all the same.
+// @module-tag basic
 
 import { describe, expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';

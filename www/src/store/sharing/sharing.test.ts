@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import type { Selection } from '../../analysis/index.js';
 import { decodeLink, encodeLink } from '../../engine/formats/link.js';

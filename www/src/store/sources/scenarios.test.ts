@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import { baselineJson, scenarioJson } from './scenarios.js';
 

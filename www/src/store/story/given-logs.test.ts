@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, onTestFinished, test } from 'vitest';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import { FROM_LOGS, type Story, startOf } from '../../scenario/presentation/story.js';

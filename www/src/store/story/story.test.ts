@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
 import { endOf, momentAt, placeOf } from '../../scenario/presentation/story.js';

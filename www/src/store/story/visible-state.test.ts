@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { describe, expect, test } from 'vitest';
 import { story as landingText } from '../../../app/landing/story.js';
 import { STATUS } from '../../engine.js';

@@ -1,4 +1,5 @@
 // Errors give their reason, and their advice works. `; ` separates lines.
+// @module-tag basic
 
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';

@@ -1,4 +1,5 @@
 // Lists of names, and errors that name their cause. `; ` separates lines.
+// @module-tag basic
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../../testing/open-cluster.js';

@@ -1,3 +1,5 @@
+// @module-tag basic
+
 import { expect, test } from 'vitest';
 import { failureOf } from '../../../engine/error.js';
 import { Cluster, type Scenario } from '../../../engine.js';

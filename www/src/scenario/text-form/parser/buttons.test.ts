@@ -1,4 +1,5 @@
 // The line `button`. ` / ` separates the lines of a text.
+// @module-tag basic
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../../testing/open-cluster.js';

@@ -1,4 +1,5 @@
 // Commands that are joined or wrapped, and texts that have lost their line ends. ` / ` separates the lines of a text.
+// @module-tag basic
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../../testing/open-cluster.js';
