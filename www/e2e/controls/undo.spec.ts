@@ -56,8 +56,9 @@ async function crash(server: number): Promise<void> {
 }
 
 async function write(key: string, value: string): Promise<void> {
-  await openRequestForm(element);
-  await element.getByRole('textbox', { name: 'Key' }).fill(key);
+  const keyField = element.getByRole('textbox', { name: 'Key' });
+  if (!(await keyField.isVisible())) await openRequestForm(element);
+  await keyField.fill(key);
   await element.getByRole('textbox', { name: 'Value' }).fill(value);
   await element.locator('[data-act="write"]').click();
   await settle();
