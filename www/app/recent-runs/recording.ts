@@ -22,7 +22,7 @@ export async function sharedUndo(stored: StoredRun, copy: Packed): Promise<Done[
     copied.branches.flatMap(({ actions = [] }, branch) => actions.map((action) => [JSON.stringify(action), branch])),
   );
   const forks = own.branches.map(({ parent = null, forkStep = 0 }) => ({ parent, forkStep }));
-  const shared = storedActions(stored, forks).flatMap(({ copy: _, ...done }) => {
+  const shared = storedActions(stored, forks).flatMap(({ copy: _copy, openedFrom: _openedFrom, ...done }) => {
     const action = own.branches[done.branch]?.actions?.find(({ step }) => step >= done.step);
     const branch = branchOf.get(JSON.stringify(action));
     return branch === undefined ? [] : { ...done, branch };

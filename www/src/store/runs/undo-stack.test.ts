@@ -85,6 +85,18 @@ test('Undo takes back the last action of the branch that is shown, and the actio
   expect([crashed(store), names(store)]).toEqual([[2], ['main', '[branch 1]']]);
 });
 
+test('Undo of an action in the past returns to the branch that was shown, though its parent has that step too', async () => {
+  const store = await openSandbox();
+  const before = stepOf(store);
+  crash(store, 1);
+  COMMANDS.seekStep(store, before);
+  crash(store, 2);
+  COMMANDS.seekStep(store, before - 1);
+  crash(store, 3);
+  undo(store);
+  expect(names(store)).toEqual(['main', '[branch 1]']);
+});
+
 test('a reload keeps what was undone for Redo, and out of the menu', async () => {
   let store = await openSandbox();
   crash(store, 1);

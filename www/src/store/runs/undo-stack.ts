@@ -14,6 +14,8 @@ export interface BranchStep {
 export interface Done extends BranchStep {
   /** It was made in the past, and so began its branch. */
   opensBranch?: boolean;
+  /** The branch that was shown before it began its own. It need not be the parent, with which it shares those steps. */
+  openedFrom?: number;
   /** The copy without this action that Redo has left. Undo uses it again, because the engine limits the branches. */
   copy?: number;
   /** Only an action of release 0.1.15 or earlier has this: the membership change that was in progress before it. */
@@ -93,7 +95,8 @@ export class UndoStack {
     } finally {
       this.#isActing = false;
       const { branch, step } = momentOf(run);
-      if (step !== before.step) this.add({ branch, step: before.step, opensBranch: branch !== before.branch });
+      const opening = branch !== before.branch && { opensBranch: true, openedFrom: before.branch };
+      if (step !== before.step) this.add({ branch, step: before.step, ...opening });
     }
   }
 
@@ -117,7 +120,8 @@ export class UndoStack {
       switchToCopy(cluster, book, last);
       book.replaceByCurrent(cluster, from.branch);
     } else {
-      cluster.switchBranch(parent, last.step);
+      const earlier = book.list(cluster).find(({ id }) => id === last.openedFrom);
+      cluster.switchBranch(earlier?.id ?? parent, last.step);
       book.hide(cluster, from.branch);
     }
     this.#undone.push({ from, to: momentOf(cluster).branch, isCopy });
