@@ -43,8 +43,8 @@ const REPLACES: Record<string, string[]> = {
   'again, or reset': ['anew'],
 };
 
-/** Released names that documentation has to mention. Each is allowed only as a whole code span. */
-const RELEASED = ['dials', 'habit', 'harms', 'judges', 'lapse', 'mend', 'schemes'];
+/** Names in stored data, which documentation has to mention. Each is allowed only as a whole code span. */
+const STORED_NAMES = ['dials', 'habit', 'harms', 'lapse', 'mend', 'schemes'];
 
 /** Returns the part of a line that users read. */
 type Filter = (line: string) => string;
@@ -100,7 +100,7 @@ const SOURCES: [what: string, paths: string[], filter: Filter][] = [
   ],
 ];
 
-/** This page lists the released names beside the standard ones. */
+/** This page lists the stored names beside the standard ones. */
 const GLOSSARY = 'docs/reference/compatibility.md';
 
 /** The words of a line in lowercase, with a space on both sides of each. Identifiers are split into their words. */
@@ -120,7 +120,7 @@ function words(line: string): string {
 /** One message for each invented word in a line. */
 function findings(line: string): string[] {
   if (line === '') return [];
-  const text = words(RELEASED.reduce((rest, name) => rest.replaceAll(`\`${name}\``, ''), line));
+  const text = words(STORED_NAMES.reduce((rest, name) => rest.replaceAll(`\`${name}\``, ''), line));
   return Object.entries(REPLACES).flatMap(([standard, invented]) =>
     invented.filter((word) => text.includes(` ${word} `)).map((word) => `instead of "${word}", write: ${standard}`),
   );
