@@ -123,7 +123,7 @@ fn report(name: &str, file: &HistoryFile, options: &Args) -> Result<u8, SimError
                 "keys": counts.keys,
                 "failed": counts.failed,
                 "unknown": counts.unknown,
-                "warnings": Vec::from_iter(file.warnings().iter().map(ToString::to_string)),
+                "warnings": file.warnings().iter().map(ToString::to_string).collect::<Vec<_>>(),
                 "expected": expected,
                 "asExpected": as_expected,
                 "levels": reports,
