@@ -9,14 +9,20 @@ import { nodeAdvice } from './node-version.mjs';
 
 /** @import { Command } from './command.mjs' */
 
-/** @type {Record<string, { module: string, summary: string }>} */
-const COMMANDS = {
+/** @typedef {Record<string, { module: string, summary: string }>} Commands */
+
+/** @type {Commands} */
+const FIGURE_COMMANDS = {
   bake: { module: './bake.mjs', summary: 'Turn the raft blocks of a built site into figures' },
   picture: { module: './picture.mjs', summary: "Write a file's figures as SVG or PNG" },
   preview: { module: './preview.mjs', summary: "Show a file's figures in a browser while you edit it" },
   copy: { module: './copy.mjs', summary: 'Copy the files that a page with figures needs into your site' },
   record: { module: './record.mjs', summary: 'Print the HTML of a figure that plays without the engine' },
   compile: { module: './compile.mjs', summary: 'Print a scenario as JSON' },
+};
+
+/** @type {Commands} */
+const COURSE_COMMANDS = {
   new: { module: '../course/grader/cli/new.mjs', summary: 'Start a project for your own Raft node' },
   grade: { module: '../course/grader/cli/grade.mjs', summary: 'Test your own Raft node' },
   'go-test': {
@@ -24,6 +30,11 @@ const COMMANDS = {
     summary: "Test an MIT 6.5840 lab by seed, and check Raft's rules",
   },
 };
+
+const COMMANDS = { ...FIGURE_COMMANDS, ...COURSE_COMMANDS };
+
+/** @type {(commands: Commands) => string} */
+const list = (commands) => columns(Object.entries(commands).map(([name, { summary }]) => [name, summary]));
 
 /**
  * What a user who takes `-v` for "verbose" probably wants.
@@ -34,8 +45,11 @@ const MORE_OUTPUT = { grade: '--json prints the whole report', 'go-test': "--see
 
 const HELP = `Usage: raft-playground COMMAND [ARGUMENTS]
 
-Commands:
-${columns(Object.entries(COMMANDS).map(([name, { summary }]) => [name, summary]))}
+Commands for figures:
+${list(FIGURE_COMMANDS)}
+
+Commands for a course:
+${list(COURSE_COMMANDS)}
 
 Options:
   -h, --help     Print this help; after a command, that command's help

@@ -11,12 +11,12 @@ import { urlPath } from './url-path.mjs';
 export const operand = { kind: 'file' };
 
 export const options = {
-  out: { value: 'RECORDING', help: 'Write the recording to this JSON file instead of into the HTML' },
+  out: { value: 'RUN', help: 'Write the recorded run to this JSON file instead of into the HTML' },
   url: { value: 'URL', help: 'Where your site serves that file, if the guess from its path is wrong' },
 };
 
 export const help = {
-  usage: 'FILE [--out RECORDING [--url URL]]',
+  usage: 'FILE [--out RUN [--url URL]]',
   description: `Runs the scenario in FILE, and prints the HTML of a figure that plays it without the engine.
 A long run shows its progress on the standard error.
 ${SCENARIO_FILE}`,
@@ -28,7 +28,7 @@ export function run(file, { out, url }) {
   if (!out && (out !== undefined || url !== undefined))
     throw new UsageError('--out needs a file, and --url needs --out');
   if (out && existsSync(file) && existsSync(out) && realpathSync(file) === realpathSync(out))
-    throw new FigureError(`${file} is the scenario; choose another file for the recording`);
+    throw new FigureError(`${file} is the scenario; choose another file for the recorded run`);
   return withText(file, async (text, recorder) => {
     const { attributes, recording } = await recorder.record(text, (line) => console.error(`raft-playground: ${line}`));
     if (!out) return recorder.markup(attributes, text);
