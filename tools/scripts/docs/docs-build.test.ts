@@ -28,7 +28,6 @@ describe('pages', () => {
     ['', 'course/A.md', 'two pages are named a.html: docs/guide/a.md and docs/course/A.md'],
     ['', 'guide/index.md', 'two pages are named index.html'],
     ['', 'guide/c.md', 'does not list docs/guide/c.md'],
-    ['- [C](guide/c.md): x', 'guide/c.md', 'under "Reference", which is not its folder'],
     ['- [D](reference/d.md): x', 'reference/c.md', 'lists docs/reference/d.md, which does not exist'],
   ] as const)('the build refuses the line %j with the file %s', ([line, file, message]) => {
     expect(() => listedPages(INDEX + line, [...FILES, `docs/${file}`])).toThrow(message);

@@ -73,10 +73,10 @@ async function withReferences(texts) {
 }
 
 /** The guide answers most questions. @type {(page: import('./pages.mjs').ManualPage) => number} */
-function searchWeight({ source, part }) {
-  if (source === 'CHANGELOG.md' || part === 'Contributing') return 0.3;
+function searchWeight({ source, group }) {
+  if (source === 'CHANGELOG.md' || group === 'Contributing') return 0.3;
   if (GENERATED.test(readFileSync(at(source), 'utf8'))) return 0.5;
-  return part === 'Guide' ? 1.5 : 1;
+  return source.startsWith('docs/guide/') ? 1.5 : 1;
 }
 
 /** @returns {import('../../../www/docs/search.js').Section[]} */

@@ -7,7 +7,7 @@ import { sectionsOf } from './sections.mjs';
 /** @typedef {import('./pages.mjs').ManualPage} ManualPage */
 
 /** The sidebar opens the other parts only on their own pages. */
-const OPEN_PART = 'Guide';
+const OPEN_PART = 'Start';
 
 /** @param {{ entry: ManualPage, pages: ManualPage[], content: string }} data */
 export function layout({ entry, pages, content }) {

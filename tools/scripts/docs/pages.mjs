@@ -9,7 +9,7 @@ import { at } from '../build/paths.mjs';
  * @typedef {object} ManualPage
  * @property {string} source The Markdown file, relative to the repository's root.
  * @property {string} file Its name in dist/docs/.
- * @property {string} part The `##` heading above it, which is also its folder. Empty for the first page.
+ * @property {string} part The `##` heading above it. Empty for the first page.
  * @property {string} group The `###` heading above it, if its part has one there.
  * @property {'en' | 'zh'} language
  * @property {string} title
@@ -34,7 +34,7 @@ export const markdownFiles = () =>
 export const manualPages = () => listedPages(readFileSync(at(INDEX), 'utf8'), markdownFiles());
 
 /**
- * Throws unless the index lists each file once, in the part of its folder, and no two pages have one name.
+ * Throws unless the index lists each file once, and no two pages have one name.
  *
  * @param {string} index The text of docs/README.md.
  * @param {string[]} files The Markdown files of docs/.
@@ -54,8 +54,6 @@ export function listedPages(index, files) {
     const isInDocs = source.startsWith('docs/');
     if (!(isInDocs ? files.includes(source) : existsSync(at(source))))
       throw new Error(`${INDEX} lists ${source}, which does not exist`);
-    if (isInDocs && posix.dirname(path) !== part.toLowerCase())
-      throw new Error(`${INDEX} lists ${source} under "${part}", which is not its folder`);
     const language = source.endsWith('.zh.md') ? 'zh' : 'en';
     pages.push({ source, file: fileOf(source), part, group, language, title, description: `${title}: ${about}` });
   }

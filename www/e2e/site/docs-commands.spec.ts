@@ -45,7 +45,7 @@ test.each(transcripts)('the output at %s is what the command prints', { tags: 'c
 function folderWithInputs(): string {
   const folder = mkdtempSync(join(tmpdir(), 'raft-docs-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const scenario = blocksOf('docs/course/authoring.md').find(({ language }) => language === 'json');
+  const scenario = blocksOf('docs/reference/authoring.md').find(({ language }) => language === 'json');
   writeFileSync(join(folder, 'my-scenario.json'), scenario?.code ?? '');
   shell('raft-sim export my-scenario.json --format edn --out history.edn', folder);
   return folder;

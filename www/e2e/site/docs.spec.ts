@@ -54,19 +54,19 @@ test.each([
   await expect.poll(() => figures.nth(1).locator('[part~=caption]').textContent()).toContain('nobody wins term 1');
 });
 
-test('the sidebar shows the guide, and opens another part only on its pages', async () => {
+test('the sidebar shows the first part, and opens another part only on its pages', async () => {
   const { page } = await site.visit('docs/');
   const link = (name: string) =>
     page.getByRole('navigation', { name: 'Manual' }).getByRole('link', { name, exact: true });
   const shown = (...names: string[]) => Promise.all(names.map((name) => link(name).isVisible()));
   await expect
-    .poll(() => shown('Hosting', 'Embedding a figure', 'Debugging in the browser'))
+    .poll(() => shown('Installing and running', 'The Sandbox', 'Glossary of this manual'))
     .toEqual([true, true, true]);
   await expect
     .poll(() => shown('Lessons', 'The explorer', 'Benchmarks', 'Tests'))
     .toEqual([false, false, false, false]);
   await page.goto(`${site.url}docs/chaos.html`);
-  await expect.poll(() => shown('Lessons', 'The explorer', 'Hosting')).toEqual([false, true, true]);
+  await expect.poll(() => shown('Lessons', 'The explorer', 'The Sandbox')).toEqual([false, true, true]);
 });
 
 test('a Chinese page is in the navigation, and declares its language', async () => {
@@ -91,7 +91,7 @@ test('no heading has the id of another element', () => {
 test('on a phone the pages are in a drawer, and no page scrolls sideways', async () => {
   const { page, problems } = await site.visit('docs/', { viewport: { width: 390, height: 844 } });
   await page.getByRole('button', { name: 'Pages' }).click();
-  await page.locator('#pages').getByText('Reference', { exact: true }).click();
+  await page.locator('#pages').getByText('Testing', { exact: true }).click();
   await page.locator('#pages').getByRole('link', { name: 'The explorer' }).click();
   await page.waitForURL(/explorer\.html$/);
   await expect.poll(() => faults(page)).toEqual([]);
