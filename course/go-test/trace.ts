@@ -1,4 +1,9 @@
 // The JSON lines that course/go-test/cli/hook writes. Times are simulated microseconds, and servers count from 0.
+//
+// To make a picture of a run, its seed runs a second time, with every event in its trace. The trace has no causes: a change of
+// state is attributed to a message only if the server was handling just one of a fitting kind. Where the engine's sentence for
+// an event would assume a correct server, the recorded run gives its own in `data.sentence`. The broken rule and its line are
+// in the run's `display.goTest`.
 
 /** The fields of a request or reply, with the lab's own names and in its order. */
 export type Payload = [name: string, value: string][] | null;

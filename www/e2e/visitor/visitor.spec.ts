@@ -1,5 +1,6 @@
 // A seeded random visitor makes work and moves around the site. Then it closes all tabs, and must find everything in a new one.
 // Each edit adds a unique mark, such as `value_3`, which a model records. The nightly walks with even seeds use plain http.
+// CI runs one walk of ten steps, and a nightly walk has 30. A failure lists them. To add a kind of step, edit steps.ts.
 
 import { expect, onTestFailed, test } from 'vitest';
 import { useSite } from '../support/harness.js';
