@@ -12,6 +12,7 @@ import {
   type Overwritten,
   roleLetter,
 } from '../../scenario/presentation/log-cells.js';
+import { looksOf } from '../../ui/log-keys.js';
 import { linesOfLabel } from '../../ui/logs/labels.js';
 import { shortened } from '../../util/shorten.js';
 import { type Axis, lengthOf } from './axis.js';
@@ -178,9 +179,9 @@ export function entryOf(
   }
   if (row.look === 'crashed' && reveals(grid.highlight, 'destroyed'))
     return html`<span class="entry destroyed" role="img" aria-label=${description}><span class="struck">${row.labels.get(cell.first)?.[0]}<i></i></span></span>`;
-  const { entry, committed, durable, conflict } = cell;
+  const { entry, committed } = cell;
   const isSafe = committed && grid.state.safeIndex !== undefined;
-  const look = `${committed ? 'committed' : 'pending'}${durable ? '' : ' volatile'}${conflict ? ' conflict' : ''}${isSafe ? ' safe' : ''}`;
+  const look = `${looksOf(cell).join(' ')}${isSafe ? ' safe' : ''}`;
   const labels = row.labels.get(entry.index) ?? [];
   const fitting = (term: number | null) => labels.find((label) => entryPx(grid, term, label, entry.kind) <= widthPx);
   const beside = lines?.join('') ?? fitting(entry.term);

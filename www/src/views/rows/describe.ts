@@ -2,6 +2,7 @@
 
 import type { CoreStrings } from '../../i18n/index.js';
 import { spokenNotes } from '../../scenario/presentation/notes.js';
+import { looksOf } from '../../ui/log-keys.js';
 import { describeClient } from './facts/clients.js';
 import { hasLostLog, type ServerFacts } from './facts/facts.js';
 import { notesOf, stateKeysOf } from './facts/notes.js';
@@ -29,7 +30,8 @@ export function describeRow({ plan, facts, logs, scene }: StepLayout, server: Se
     if (cell?.kind !== 'entry') return lost ? list(words.entry(index), lost) : [];
     const { term, text } = cell.entry;
     const status = hasLostLog(server, facts) ? words.destroyed : cell.committed ? committed : pending;
-    return list(words.entry(index), words.term(term), text, status, cell.conflict && key.conflict, lost);
+    const faults = looksOf(cell).flatMap((look) => (look === 'committed' || look === 'pending' ? [] : key[look]));
+    return list(words.entry(index), words.term(term), text, status, ...faults, lost);
   });
   const notes = notesOf(server, facts, plan.content, t).map(({ text }) => text);
   const values = stateKeysOf(server, facts, plan.content, t).map(

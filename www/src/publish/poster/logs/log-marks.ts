@@ -5,6 +5,7 @@ import { type IndexPointer, LETTER, roleLetter } from '../../../scenario/present
 import { hatchLines } from '../../../ui/graphics/hatching.js';
 import { box, type Mark, n, type PathMark, path } from '../../../ui/graphics/marks.js';
 import { measure } from '../../../ui/graphics/text.js';
+import { type EntryLook, isEntryLook, looksOf } from '../../../ui/log-keys.js';
 import { struckParts } from '../../../ui/logs/labels.js';
 import { type LegendItem, type PlacedLegend, SAMPLE_GAP, STRUCK_SAMPLE } from '../../../views/logs/post/legend.js';
 import {
@@ -32,7 +33,12 @@ type Look = Partial<PathMark>;
 type Area = Record<'x' | 'y' | 'width' | 'height', number>;
 
 export const PENDING: Look = { dash: [3, 2], fillOpacity: 0.25 };
-const VOLATILE: Look = { dash: [1, 2] };
+const LOOKS: Record<EntryLook, Look> = {
+  committed: {},
+  pending: PENDING,
+  volatile: { dash: [1, 2] },
+  conflict: { stroke: LIGHT.candidate },
+};
 const VACATED: Look = { stroke: LIGHT['line-strong'], dash: [3, 2] };
 const MARKED: Look = { stroke: LIGHT.accent, strokeWidth: 2 };
 
@@ -108,12 +114,7 @@ function lookOf({ cell, struck, isDestroyed }: DrawnCell): Look | undefined {
   if (cell.kind === 'empty') return struck && { ...VACATED, stroke: tintOf(0).stroke };
   if (cell.kind === 'snapshot') return { ...tintOf(0), stroke: LIGHT.line };
   if (isDestroyed) return VACATED;
-  return {
-    ...tintOf(cell.entry.term),
-    ...(!cell.committed && PENDING),
-    ...(!cell.durable && VOLATILE),
-    ...(cell.conflict && { stroke: LIGHT.candidate }),
-  };
+  return Object.assign({}, tintOf(cell.entry.term), ...looksOf(cell).map((look) => LOOKS[look]));
 }
 
 const drawText = ({ lines, x, y, size }: CellText, fill = LIGHT.ink): Mark[] =>
@@ -165,7 +166,8 @@ export function drawLegend({ items, more }: Pick<PlacedLegend, 'items' | 'more'>
 
 function sampleOf({ key, term, samplePx }: LegendItem): Mark[] {
   const area = { x: 0, y: 2.5, width: samplePx, height: 11 };
-  const swatch = (look: Look) => outlined(area, 3, { ...tintOf(term), ...look });
+  if (isEntryLook(key))
+    return [outlined(area, 3, { ...tintOf(term), ...LOOKS[key] }), ...(key === 'conflict' ? [hatching(area)] : [])];
   switch (key) {
     case 'safe':
     case 'joint':
@@ -185,12 +187,6 @@ function sampleOf({ key, term, samplePx }: LegendItem): Mark[] {
       return drawStruck({ lines: [STRUCK_SAMPLE], x: 9, y: 8, size: SMALL }, key !== 'overwritten');
     case 'commit':
       return [path(box(0, area.y, samplePx, area.height), { fill: LIGHT.ink })];
-    case 'conflict':
-      return [swatch({ stroke: LIGHT.candidate }), hatching(area)];
-    case 'pending':
-      return [swatch(PENDING)];
-    case 'volatile':
-      return [swatch(VOLATILE)];
     default:
       return drawLetter(key, samplePx / 2, 8);
   }

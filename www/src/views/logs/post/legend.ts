@@ -8,7 +8,7 @@ import {
   revealedMarks,
 } from '../../../scenario/presentation/log-cells.js';
 import { abridged } from '../../../ui/graphics/abridge.js';
-import { type Key, keysOf, sampleTerm, TRACE_KEYS } from '../../../ui/log-keys.js';
+import { type Key, keysOf, sampleTerm, TRACE_KEYS, UNUSUAL_LOOKS } from '../../../ui/log-keys.js';
 import type { StepContext } from '../../../ui/logs/step-context.js';
 import { EDGE_PX, LEGEND_LINES, LETTER_PX, type LogsLayout, SMALL } from './plan.js';
 import type { DrawnRow } from './step.js';
@@ -76,9 +76,9 @@ export function legendOf(rows: readonly DrawnRow[], { safeIndex }: LogState, con
     })),
     item('commit', `commitIndex${commits}`, commits !== '', 2),
     ...Object.values(TRACE_KEYS).map((key) => item(key, words[key], looks.includes(key))),
-    item('conflict', words.conflict, looks.includes('conflict'), 18, sampleTerm('conflict', cells)),
-    item('pending', pending, looks.includes('pending') && !isDoomed, 18, sampleTerm('pending', cells)),
-    item('volatile', words.volatile, looks.includes('volatile'), 18, sampleTerm('volatile', cells)),
+    ...UNUSUAL_LOOKS.filter((key) => looks.includes(key) && !(key === 'pending' && isDoomed)).map((key) =>
+      item(key, key === 'pending' ? pending : words[key], true, 18, sampleTerm(key, cells)),
+    ),
     item('snapshot', postKey.snapshot, has('≤')),
     item('joint', joint, has('C_old,new') || shortForms.has(t.logs.joint), 0),
     ...[...changes.values()].map((text) => item('change', text, true, 0)),

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { termTint } from '../../../analysis/index.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import { LETTER, roleLetter } from '../../../scenario/presentation/log-cells.js';
-import { SAMPLES } from '../../../ui/log-keys.js';
+import { isEntryLook, looksOf, SAMPLES } from '../../../ui/log-keys.js';
 import { struckParts } from '../../../ui/logs/labels.js';
 import type { Place } from '../cursor.js';
 import { type LegendItem, STRUCK_SAMPLE } from './legend.js';
@@ -83,9 +83,7 @@ function classesOf({ cell, struck, isSafe, isDestroyed }: DrawnCell): string {
   if (cell.kind === 'empty') return struck ? 'blank vacated' : 'blank';
   if (cell.kind === 'snapshot') return 'compacted';
   if (isDestroyed) return 'destroyed';
-  const { entry, committed, durable, conflict } = cell;
-  const looks = [committed ? 'committed' : 'pending', !durable && 'volatile', conflict && 'conflict', isSafe && 'safe'];
-  return [termTint(entry.term), ...looks].filter(Boolean).join(' ');
+  return [termTint(cell.entry.term), ...looksOf(cell), ...(isSafe ? ['safe'] : [])].join(' ');
 }
 
 const styleOf = ({ x, y, size }: CellText): string => `left: ${x}px; top: ${y}px; font-size: ${size}px`;
@@ -99,6 +97,7 @@ export const legendItem = (item: LegendItem, style = ''): TemplateResult =>
   html`<span class="log-key" data-key=${item.key} aria-hidden=${item.key === 'safe' ? nothing : 'true'} .style=${style}>${sampleOf(item)}${item.text}</span>`;
 
 function sampleOf({ key, term }: LegendItem): TemplateResult | typeof nothing {
+  if (isEntryLook(key) || key === 'commit') return html`<i class="log-swatch ${SAMPLES[key]} ${termTint(term)}"></i>`;
   switch (key) {
     case 'safe':
     case 'joint':
@@ -113,11 +112,6 @@ function sampleOf({ key, term }: LegendItem): TemplateResult | typeof nothing {
     case 'wasCommitted':
     case 'wasAcknowledged':
       return html`<span class=${SAMPLES[key]} aria-hidden="true">${struckText(STRUCK_SAMPLE)}</span>`;
-    case 'commit':
-    case 'conflict':
-    case 'pending':
-    case 'volatile':
-      return html`<i class="log-swatch ${SAMPLES[key]} ${termTint(term)}"></i>`;
     default:
       return html`<b class="log-mark ${key}">${LETTER[key]}</b>`;
   }

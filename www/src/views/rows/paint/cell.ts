@@ -5,6 +5,7 @@ import { hides } from '../../../scenario/presentation/hide.js';
 import { abridged } from '../../../ui/graphics/abridge.js';
 import { hatchLines } from '../../../ui/graphics/hatching.js';
 import type { Colour } from '../../../ui/graphics/palette.js';
+import { type EntryLook, looksOf, TRACE_KEYS } from '../../../ui/log-keys.js';
 import type { EntryText } from '../facts/entries.js';
 import type { Slot } from '../facts/logs.js';
 import { fontOf, linesOf, sharedLineOf, tabPx } from '../layout/cells.js';
@@ -23,8 +24,7 @@ export interface Area {
 export interface CellLook {
   /** With 0, the cell has no term's colour. */
   term: number;
-  isCommitted: boolean;
-  isConflict: boolean;
+  looks: readonly EntryLook[];
   /** The width of the tab that holds the term, if the cell has one. */
   tab?: number;
   /** Uncommitted, it has no tint, as if it had a tab. */
@@ -50,6 +50,9 @@ const CORNER = { radius: 6, smallRadius: 3, smallBelowPx: 16 };
 /** Two lines stand closer in a cell that is lower than `lowBelowPx`. */
 const LINE_OFFSET = { px: 6.5, lowPx: 5.75, lowBelowPx: 30 };
 const UNCOMMITTED_DASH = [3, 4];
+/** With round caps, these dashes are dots. */
+const VOLATILE_DASH = [0.1, 3.4];
+const VOLATILE_EDGE: Paint = { stroke: 'muted', strokeWidth: 1.6, dash: VOLATILE_DASH };
 /** What stands for a hidden text, from its centre: ∅ for a no-op, and ± for a configuration. Not every font has the first. */
 const HIDDEN_SIGNS = {
   noop: 'm-3 0a3 3 0 1 0 6 0a3 3 0 1 0-6 0m-.5 3.5l7-7',
@@ -77,17 +80,18 @@ export function paintSlot(
 
   if (entry && cell.kind === 'entry') {
     const isNeutral = hides(layout.facts.highlight, 'commit');
+    const looks = looksOf(cell);
     paintCellBox(canvas, area, {
       term: entry.term,
-      isCommitted: cell.committed,
-      isConflict: cell.conflict !== null,
+      looks,
       tab,
       isHollow: hasText && !cells.hasTerms,
       isNeutral,
     });
     if (cells.hasTerms) canvas.legendKeys.add('term');
-    if (cell.conflict || !isNeutral)
-      canvas.legendKeys.add(cell.conflict ? 'conflict' : cell.committed ? 'committed' : 'pending');
+    // The key of a conflict has the edge of an uncommitted entry too.
+    const unexplained: EntryLook[] = cell.conflict || isNeutral ? ['committed', 'pending'] : [];
+    for (const look of looks) if (!unexplained.includes(look)) canvas.legendKeys.add(look);
     const entryY = struck ? y + lineOffset : y;
     const term = cells.hasTerms ? String(entry.term) : '';
     canvas.text(term, tab ? area.x + tab / 2 : x, tab ? y : entryY, { anchor: 'middle', fill: 'ink' });
@@ -106,13 +110,14 @@ export function paintSlot(
   const was = isDestroyed ? 'destroyed' : (cell.overwritten?.was ?? 'uncommitted');
   const text = hasText && struck.text ? sharedLine(struck) : String(struck.term);
   canvas.struck(text, x, entry ? y - lineOffset : y, was === 'uncommitted' ? 'muted' : 'danger');
-  canvas.legendKeys.add(was === 'committed' ? 'wasCommitted' : was);
+  canvas.legendKeys.add(was === 'destroyed' ? was : TRACE_KEYS[was]);
 }
 
-/** A committed entry is filled, any other is dashed, and a conflicting one is hatched too. */
+/** A committed entry is filled, any other is dashed, and a conflicting one is hatched too. One that is not on disk is dotted. */
 export function paintCellBox(canvas: Canvas, area: Area, look: CellLook): void {
-  const { term, isConflict, tab = 0, isHollow, isNeutral } = look;
-  const isCommitted = look.isCommitted || isNeutral;
+  const { term, looks, tab = 0, isHollow, isNeutral } = look;
+  const isCommitted = looks.includes('committed') || isNeutral;
+  const isConflict = looks.includes('conflict');
   const tint = termTint(term);
   if (isCommitted) paintArea(canvas, area, { fill: tint });
   else if (tab === 0 && term > 0 && !isHollow) paintArea(canvas, area, { fill: tint, fillOpacity: 0.5 });
@@ -120,7 +125,9 @@ export function paintCellBox(canvas: Canvas, area: Area, look: CellLook): void {
   if (tab > 0)
     canvas.path(tabPath(area, tab), isCommitted ? { fill: `${tint}-edge`, fillOpacity: 0.18 } : { fill: tint });
   const edge: Paint = { stroke: isConflict ? 'danger' : 'line-strong', dash: isCommitted ? [] : UNCOMMITTED_DASH };
-  if (isConflict || !isCommitted) paintArea(canvas, area, edge, HALF_PIXEL);
+  if (looks.includes('volatile'))
+    paintArea(canvas, area, { ...VOLATILE_EDGE, ...(isConflict && { stroke: 'danger' }) }, HALF_PIXEL);
+  else if (isConflict || !isCommitted) paintArea(canvas, area, edge, HALF_PIXEL);
   else if (isNeutral) paintArea(canvas, area, { stroke: `${tint}-edge`, strokeOpacity: 0.6 }, HALF_PIXEL);
 }
 
@@ -130,9 +137,11 @@ export function paintArea(canvas: Canvas, { x, y, width, height }: Area, paint: 
 
 const radiusOf = (height: number): number => (height < CORNER.smallBelowPx ? CORNER.smallRadius : CORNER.radius);
 
-/** The outline of a highlighted cell. It covers the cell's edge, so it keeps the dashes of an uncommitted entry. */
-export const paintOutline = (canvas: Canvas, area: Area, isSolid = true): void =>
-  paintArea(canvas, area, { stroke: 'accent', strokeWidth: 2, dash: isSolid ? [] : UNCOMMITTED_DASH }, HALF_PIXEL);
+/** The outline of a highlighted cell. It covers the cell's edge, so it keeps that edge's dashes or dots. */
+export function paintOutline(canvas: Canvas, area: Area, looks: readonly EntryLook[] = ['committed']): void {
+  const dash = looks.includes('volatile') ? VOLATILE_DASH : looks.includes('committed') ? [] : UNCOMMITTED_DASH;
+  paintArea(canvas, area, { stroke: 'accent', strokeWidth: 2, dash }, HALF_PIXEL);
+}
 
 export const textAreaOf = ({ x, y, width, height }: Area, tab: number): TextArea => ({
   x: x + (width + tab) / 2,

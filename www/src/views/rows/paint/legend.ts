@@ -3,6 +3,7 @@
 import { termTint } from '../../../analysis/index.js';
 import { hides } from '../../../scenario/presentation/hide.js';
 import { reveals } from '../../../scenario/presentation/highlight.js';
+import { type EntryLook, UNUSUAL_LOOKS } from '../../../ui/log-keys.js';
 import { clientsShown } from '../facts/clients.js';
 import type { PacketLook } from '../facts/traffic.js';
 import type { Routes } from '../layout/routes.js';
@@ -20,12 +21,11 @@ import { paintPacket, RAIL_OPACITY, RAIL_STROKE_PX } from './traffic.js';
 const KEYS = [
   'term',
   'wall',
-  'acknowledged',
+  'wasAcknowledged',
   'wasCommitted',
   'destroyed',
-  'uncommitted',
-  'conflict',
-  'pending',
+  'overwritten',
+  ...UNUSUAL_LOOKS,
   'needed',
   'committed',
   'noop',
@@ -156,8 +156,8 @@ const ellipsisIcon = (canvas: Canvas) => (x: number, y: number) => canvas.text('
 function markItems(canvas: Canvas, { plan, logs, scene: { t, story }, facts }: StepLayout): Record<LegendKey, Item> {
   const words = wordsOf(t);
   const { key, postKey } = t.logs;
-  const uncommitted = (isConflict: boolean) => (x: number, y: number) =>
-    paintCellBox(canvas, cellIconAt(x, y), { term: 0, isCommitted: false, isConflict });
+  const sample = (look: EntryLook) => (x: number, y: number) =>
+    paintCellBox(canvas, cellIconAt(x, y), { term: 0, looks: [look] });
   const struck = (fill: 'muted' | 'danger') => (x: number, y: number) => canvas.struck('ab', x + ICON.px / 2, y, fill);
   const bar = (stroke: 'ink' | 'accent') => (x: number, y: number) =>
     canvas.path(`M${x + 12} ${y - 5}v10`, { stroke, strokeWidth: 2 });
@@ -175,12 +175,13 @@ function markItems(canvas: Canvas, { plan, logs, scene: { t, story }, facts }: S
   return {
     term: [postKey.term, term],
     wall: [t.cluster.wall, (x, y) => canvas.path(`M${x} ${y}h${ICON.px}`, WALL_PAINT)],
-    acknowledged: [key.wasAcknowledged, struck('danger')],
+    wasAcknowledged: [key.wasAcknowledged, struck('danger')],
     wasCommitted: [key.wasCommitted, struck('danger')],
     destroyed: [words.destroyed, struck('danger')],
-    uncommitted: [key.overwritten, struck('muted')],
-    conflict: [key.conflict, uncommitted(true)],
-    pending: [story?.given ? postKey.given : key.pending, uncommitted(false)],
+    overwritten: [key.overwritten, struck('muted')],
+    conflict: [key.conflict, sample('conflict')],
+    pending: [story?.given ? postKey.given : key.pending, sample('pending')],
+    volatile: [key.volatile, sample('volatile')],
     needed: [words.needed, bar('ink')],
     committed: [logs.showsSafe ? words.safe : key.committed, committed],
     commit: [postKey.commitShort, bar(reveals(facts.highlight, 'commit') ? 'accent' : 'ink')],

@@ -4,6 +4,7 @@ import { quorumSize } from '../../../analysis/cluster/majority.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import { hides } from '../../../scenario/presentation/hide.js';
 import { hasServer, reveals } from '../../../scenario/presentation/highlight.js';
+import { looksOf } from '../../../ui/log-keys.js';
 import { type SnapshotState, stateText } from '../../../ui/logs/snapshots.js';
 import { hasLostLog, type ServerFacts } from '../facts/facts.js';
 import type { Slot } from '../facts/logs.js';
@@ -48,7 +49,7 @@ export function paintLog(canvas: Canvas, layout: StepLayout, server: ServerFacts
       const area = areaOf(plan, x, px);
       canvas.dimmed(dims && isOrdinary(slot), () => paintSlot(canvas, layout, slot, { column, area, isDestroyed }));
       if (slot.isHighlighted || (scene.opened?.server === id && scene.opened.index === last))
-        paintOutline(canvas, area, slot.cell.kind === 'entry' && slot.cell.committed);
+        paintOutline(canvas, area, slot.cell.kind === 'entry' ? looksOf(slot.cell) : []);
       right = x + px;
     }
     if (slot?.cell.marks.includes('commit') && !hides(facts.highlight, 'commit'))
