@@ -206,8 +206,9 @@ test('a closed element runs, whatever its poster holds', async () => {
 test('a figure with only a scenario has run its script ahead, and has Back and Next', async () => {
   const { page, problems } = await post('<raft-playground scenario="figure-8"></raft-playground>');
   const figure = page.locator('raft-playground');
-  await figure.locator('[data-do="previous"]').waitFor();
-  await figure.locator('[data-do="next"]').waitFor();
+  await figure.getByRole('button', { name: 'Step by step' }).click();
+  await figure.getByRole('button', { name: 'Previous caption' }).waitFor();
+  await figure.getByRole('button', { name: 'Next', exact: true }).waitFor();
   const reached = figure.evaluate(({ cluster }: Figure) => {
     cluster?.seek(20);
     return cluster?.frame().header.step;
