@@ -44,5 +44,5 @@ test('every file that listens to keys checks for a composition', () => {
     return /(Listener\('|@)keydown/.test(text) && !text.includes('isComposing(event)');
   });
   // These pass their keys on to `Shell.press`, the cursor of the logs and `stopHandledKey`.
-  expect(unchecked.map((file) => basename(file)).sort()).toEqual(['controller.ts', 'logs.ts', 'playground.ts']);
+  expect(unchecked.map((file) => basename(file)).sort()).toEqual(['lifecycle.ts', 'logs.ts', 'mounted-app.ts']);
 });

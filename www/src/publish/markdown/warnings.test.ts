@@ -62,10 +62,7 @@ test('the attribute allow gets the warning of the line', async () => {
   ]);
 });
 
-test('allow in a file gets a warning, unless the element has the attribute', async () => {
+test('allow in a file gets no warning, because the element reads it', async () => {
   const srcText = 'elect S1\nallow';
-  await expect(figureWarnings({ src: 'a.raft' }, { srcText })).resolves.toEqual([
-    expect.stringMatching(/^line 2: .*allow="crash write"/),
-  ]);
-  await expect(figureWarnings({ src: 'a.raft', allow: '' }, { srcText })).resolves.toEqual([]);
+  await expect(figureWarnings({ src: 'a.raft' }, { srcText })).resolves.toEqual([]);
 });

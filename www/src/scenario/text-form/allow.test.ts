@@ -75,16 +75,16 @@ test('a mistake in a later line is reported there', () => {
   expect(() => parse(lines('allow crash; elect S1; allow rash'))).toThrow(/^line 3: /);
 });
 
-test('a line that the element does not read gets a warning', () => {
-  expect(parse('allow[crash]').warnings).toEqual([expect.stringContaining('put a space after "allow"')]);
+test('a line that the element does not read is an error', () => {
+  expect(() => parse('allow[crash]')).toThrow('write: allow crash');
 });
 
-test('a text from a file or load() names the attribute to set', async () => {
+test('a text from a file or load() needs no attribute', async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   vi.stubGlobal('document', { currentScript: null });
   const text = lines('elect S1; allow crash; allow read');
   for (const source of [{ text }, { script: text }]) (await openCluster(source)).dispose();
   vi.unstubAllGlobals();
-  expect(warn.mock.calls).toEqual([[expect.stringMatching(/line 2: .*the attribute allow="crash read"/)]]);
+  expect(warn.mock.calls).toEqual([]);
   warn.mockRestore();
 });

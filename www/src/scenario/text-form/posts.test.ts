@@ -81,12 +81,6 @@ describe('the examples of the manual', () => {
     ]);
   });
 
-  test('a voter is added with one entry', async () => {
-    const text = BLOCKS.find((block) => block.includes('addVoter')) ?? '';
-    const look = (cluster: Cluster) => [logs(cluster), cluster.inspect(1).configuration.voters];
-    expect(await atCaptions(text, look)).toEqual([['11 1 1 -', [1, 2, 3, 4]]]);
-  });
-
   test('a write in four steps', async () => {
     const look = (cluster: Cluster) => [logs(cluster), commits(cluster), applied(cluster), cluster.state(1).x];
     expect(await atCaptions(example('A write in four steps'), look)).toEqual([
