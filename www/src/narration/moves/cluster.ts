@@ -1,5 +1,6 @@
 // Sentences about the cluster after a move: who leads, what blocks progress, and whether followers have caught up.
 
+import { isFault } from '../../analysis/action-kinds.js';
 import { isJoint } from '../../analysis/cluster/configurations.js';
 import { type FrameServer, isSpare } from '../../analysis/index.js';
 import { isCandidate, isUp } from '../../analysis/reach/connectivity.js';
@@ -12,8 +13,6 @@ import type { News, Situation } from './situation.js';
 import { describeInheritance, describeUnconfirmedWrites } from './writes.js';
 
 const SENDING_SNAPSHOT = 3;
-/** Followers notice these faults only when their election timers run out. */
-const FAULTS: readonly string[] = ['crash', 'partition', 'pause', 'cut'];
 
 /**
  * Describes the cluster, and what has happened to it since the move. `details` are about the server that the move was aimed
@@ -124,8 +123,7 @@ function describeElection(now: Situation): string {
   const candidates = network.voters.filter((server) => isCandidate(server) && network.hasQuorum(server));
   if (candidates.length > 0) return words.askForVotes(now.names(candidates), candidates.length);
   const isUnnoticed = now.before.couldWork && now.since('campaigned').length + now.since('steppedDown').length === 0;
-  const isFault = now.move.actions.some(({ type }) => FAULTS.includes(type));
-  if (isUnnoticed && isFault && !getsHeartbeats(now)) return words.othersWait;
+  if (isUnnoticed && now.move.actions.some(isFault) && !getsHeartbeats(now)) return words.othersWait;
   return isolated ?? words.noLeader;
 }
 

@@ -1,5 +1,6 @@
 // Tells why an election starts and how it ends, and why a leader steps down. A server that keeps failing for one reason is told once.
 
+import { isNetworkChange } from '../../analysis/action-kinds.js';
 import { stateAt } from '../../analysis/events/step-events.js';
 import type { Milestone } from '../../analysis/milestones/index.js';
 import { isCandidate } from '../../analysis/reach/connectivity.js';
@@ -17,9 +18,6 @@ interface Planned {
   topic?: Topic;
   write(now: Situation): (string | false | undefined)[];
 }
-
-/** After these, a server may fail for the same reason as before, and that is news again. */
-const NETWORK_CHANGES: readonly string[] = ['partition', 'heal', 'cut', 'mend', 'holdLink', 'releaseLink', 'setLoss'];
 
 export function tellElections(draft: CaptionDraft): void {
   const planned = new ElectionPlan(draft).all();
@@ -192,8 +190,7 @@ class ElectionPlan {
     const change = this.#draft.span.moves.findLast(
       ({ step, actions: [action] }) =>
         step < campaign.step &&
-        action &&
-        (NETWORK_CHANGES.includes(action.type) || (action.type === 'restart' && action.server === campaign.server)),
+        (isNetworkChange(action) || (action?.type === 'restart' && action.server === campaign.server)),
     );
     const key = `${failure} ${change?.step}`;
     const isNew = !this.#toldFailures.has(key);
