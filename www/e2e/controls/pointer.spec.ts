@@ -124,7 +124,7 @@ test('what was done to the run is undone and redone, by button and by key', asyn
   const { hash } = await position(element);
   await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(down).toBe(1);
-  await element.locator('[data-do="undo-deed"]').click();
+  await element.locator('[data-do="undo-action"]').click();
   await expect.poll(down).toBe(0);
   await fromPlaybackMenu(element, 'Redo');
   await page.keyboard.press('ControlOrMeta+Shift+Z');

@@ -147,7 +147,7 @@ test.each([
     ['redo', before],
     ['redo', after],
   ]) {
-    await press(`[data-do="${button}-deed"]`);
+    await press(`[data-do="${button}-action"]`);
     await expect.poll(hash).toBe(expected);
   }
   expect(problems).toEqual([]);
@@ -165,19 +165,19 @@ test.each([
   await action();
   await element.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(members).toBe(6);
-  await press('[data-do="undo-deed"]');
+  await press('[data-do="undo-action"]');
   await expect.poll(() => element.locator('.joining').count()).toBe(0);
   const from = await step();
   await press('[data-do="play"]');
   await expect.poll(step).toBeGreaterThan(from + 200);
   await expect.poll(members).toBe(5);
-  await press('[data-do="redo-deed"]');
+  await press('[data-do="redo-action"]');
   await expect.poll(members).toBe(6);
   await expect.poll(() => element.locator('.joining').count()).toBe(1);
 
   await pressing('[data-sheet="membership"]', '.membership p.buttons button')();
   await expect.poll(() => element.locator('.joining').count()).toBe(0);
-  await press('[data-do="undo-deed"]');
+  await press('[data-do="undo-action"]');
   await expect.poll(() => element.locator('.joining').count()).toBe(1);
 });
 

@@ -38,7 +38,7 @@ async function openPost(viewport: typeof LAPTOP, attributes = '', text = LIVE_CL
 }
 
 const button = (name: string) => element.getByRole('button', { name, exact: true });
-const undo = () => clickControl(element, '[data-do="undo-deed"]');
+const undo = () => clickControl(element, '[data-do="undo-action"]');
 const sentence = async () => (await element.locator('.captions').innerText()).replaceAll(/\s+/g, ' ');
 const crashed = async () =>
   (await position(element)).statuses.flatMap((status, at) => (status === STATUS.crashed ? at + 1 : []));

@@ -67,7 +67,7 @@ test('Play and Undo stay in view while servers are added', async () => {
   for (const servers of [6, 7]) {
     await element.locator('[data-do="addServer"]').click();
     await expect.poll(() => element.locator('[data-who]').count()).toBe(servers);
-    for (const name of ['play', 'undo-deed'])
+    for (const name of ['play', 'undo-action'])
       await expect.poll(() => isInView(element.locator(`[data-do="${name}"]`))).toBe(true);
   }
 });

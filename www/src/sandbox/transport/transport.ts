@@ -84,7 +84,7 @@ export class TransportView extends View {
           ${this.#scrubber(state)}
           <output class="clock" aria-hidden=${playing || nothing}>${clock}</output>
           ${speedControl(state, t, (speed) => this.emit('speed', speed))}
-          ${state.hasBranches ? html`<button type="button" class="icon-button ghost" data-do="undo-deed" title=${t.undo} aria-label=${t.undo} @click=${() => this.emit('undo')}>${actionIcon('undo')}</button>` : nothing}
+          ${state.hasBranches ? html`<button type="button" class="icon-button ghost" data-do="undo-action" title=${t.undo} aria-label=${t.undo} @click=${() => this.emit('undo')}>${actionIcon('undo')}</button>` : nothing}
           <div class="transport-menu">
             ${this.#menuButton(state)}
             <div class="popup">
@@ -224,7 +224,7 @@ export class TransportView extends View {
     const { t } = this;
     const current = branches.find((branch) => branch.current);
     return html`
-      <button type="button" class="ghost" data-do="redo-deed" @click=${() => this.emit('redo')}>${actionIcon('redo')}${t.redo}</button>
+      <button type="button" class="ghost" data-do="redo-action" @click=${() => this.emit('redo')}>${actionIcon('redo')}${t.redo}</button>
       <button type="button" class="ghost" data-do="fork" title=${t.forkHint} @click=${() => this.emit('fork')}>${actionIcon('fork')}${t.fork}</button>
       ${
         branches.length > 1

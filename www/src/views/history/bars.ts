@@ -231,7 +231,7 @@ function clump(
   const text = t.history.clump(count, unsuccessful);
   const room = Math.min(width, x + width);
   const hasMark = unsuccessful > 0 && room >= MARK;
-  return svg`<g class="clump ${unsuccessful > 0 ? 'troubled' : ''} ${x > past ? 'future' : ''}" data-from=${fromMs} data-to=${toMs}>
+  return svg`<g class="clump ${unsuccessful > 0 ? 'has-unsuccessful' : ''} ${x > past ? 'future' : ''}" data-from=${fromMs} data-to=${toMs}>
     <title>${text}</title>
     <rect x=${x} y="2" width=${width} height=${sizes.bar - 4} rx="2"></rect>
     ${width > 30 ? svg`<text x=${Math.max(0, x) + 4} y=${baseline(sizes)}>${shorten(`${count} ×`, room - 4 - (hasMark ? MARK : 0))}</text>` : nothing}

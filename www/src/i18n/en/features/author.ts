@@ -81,7 +81,7 @@ export const author = {
     `Runs for ${ms(timeMs)}.${claims.all === 0 ? '' : ` Assertions passed: ${claims.held} of ${n(claims.all)}.`}`,
   endless: 'The script is too long to check to its end.',
   goesWrong: 'The run does not match the script:',
-  trouble: ({ failure }: RunFailure): string => failure.message,
+  problem: ({ failure }: RunFailure): string => failure.message,
   diverges: (ms: number): string =>
     `From ${ms} ms on, the replay differs from your run: a script cannot keep the order of events that are microseconds apart.`,
   shareExact: 'Share the exact recording, without captions',

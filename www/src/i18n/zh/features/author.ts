@@ -81,7 +81,7 @@ export const author: AuthorWords = {
     `时长 ${ms(timeMs)}。${claims.all === 0 ? '' : `断言通过 ${n(claims.held)} / ${n(claims.all)}。`}`,
   endless: '脚本过长，未检查到末尾。',
   goesWrong: '运行结果与脚本不符：',
-  trouble: ({ failure, claim, invariant }) => {
+  problem: ({ failure, claim, invariant }) => {
     if (claim) return `不成立：${chineseCondition(claim)}`;
     if (invariant) return `违反了“${INVARIANTS[invariant] ?? invariant}”`;
     return chineseError(failure);

@@ -208,7 +208,7 @@ export class AuthorView extends PanelView {
                 : html`<p>${words.diverges(Math.round(divergenceMs))}</p>
                   <button type="button" class="small" @click=${() => this.emit('sharing', true)}>${words.shareExact}</button>`
             }
-            ${problems.length > 0 ? html`<p>${words.goesWrong}</p><ul>${problems.slice(0, 5).map((problem) => html`<li>${words.trouble(problem)}</li>`)}</ul>` : nothing}
+            ${problems.length > 0 ? html`<p>${words.goesWrong}</p><ul>${problems.slice(0, 5).map((problem) => html`<li>${words.problem(problem)}</li>`)}</ul>` : nothing}
           </div>`;
       }
     }

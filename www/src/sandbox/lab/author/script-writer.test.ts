@@ -197,7 +197,7 @@ test('a rehearsal says when each line is done and what goes wrong', async () => 
     true,
     'leader',
   ]);
-  expect(problems.map(zh.trouble).join()).not.toMatch(/line|leads|time/);
+  expect(problems.map(zh.problem).join()).not.toMatch(/line|leads|time/);
   const again = await Cluster.fromLink(await linkTo(scenario));
   expect(again.scenario().script).toHaveLength(5);
   expect(again.frame().header.step).toBe(0);
