@@ -1,5 +1,11 @@
 // The height that a figure which is not baked reserves for the notes of its text. size.css adds it to the ring or the rows.
 
+import { anyKeyword, CAPTION_SIGN } from '../scenario/text-form/keywords.js';
+
+const CAPTION = new RegExp(`^${CAPTION_SIGN}`);
+/** Captures what the note is about, without an entry's index. */
+const NOTE = new RegExp(String.raw`^${anyKeyword('note')}\s+([^\s#＃]+)`, 'i');
+
 const LINE_PX = 23;
 /** What a lane needs beyond its lines. */
 const LANE_PX = 3;
@@ -20,8 +26,8 @@ export function noteRoomOf(text: string): NoteRoom {
   const [current, lanes] = [new Map<string, number>(), new Map<string, number>()];
   let most = 0;
   for (const line of text.split(/[\r\n]/).map((one) => one.trim())) {
-    if (/^([>＞》]|&gt;)/.test(line)) current.clear();
-    const target = /^note\s+([^\s#＃]+)/i.exec(line)?.[1]?.toLowerCase();
+    if (CAPTION.test(line)) current.clear();
+    const target = NOTE.exec(line)?.[1]?.toLowerCase();
     if (!target) continue;
     const lines = (current.get(target) ?? 0) + (line.length > LONG_LINE ? 2 : 1);
     current.set(target, lines);

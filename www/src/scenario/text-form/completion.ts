@@ -6,6 +6,7 @@ import { excludedBy, VIEWS } from '../presentation/figure.js';
 import { HIDE_WORDS } from '../presentation/hide.js';
 import { DETAILS, DRAWING_NAMES } from '../presentation/highlight.js';
 import { explanationOf } from './explanations.js';
+import { anyKeyword, type KeywordKind, keywordsOf } from './keywords.js';
 import { BUTTON_COMMANDS } from './parser/buttons.js';
 import { commandExamples } from './parser/commands.js';
 import { quotedIfNeeded, RULES } from './parser/line.js';
@@ -25,6 +26,9 @@ const SERVER = '*';
 
 const viewsBeside = (view: string): string[] => VIEWS.filter((one) => !excludedBy(view).some((other) => other === one));
 
+/** Matches a keyword of these kinds and a space, and then `rest`. */
+const after = (kinds: KeywordKind[], rest = /(?:)/): RegExp => new RegExp(`^${anyKeyword(...kinds)} ${rest.source}`);
+
 /** By the tokens that precede the word, each followed by a space. The first match counts. */
 const WORDS: [before: RegExp, words: readonly string[]][] = [
   [/^show .*\brows /, viewsBeside('rows')],
@@ -40,17 +44,17 @@ const WORDS: [before: RegExp, words: readonly string[]][] = [
   [/^controls $/, ['none', 'mini', 'full']],
   [/^loading $/, ['eager', 'lazy']],
   [/^highlight /, [SERVER, ...DETAILS, ...DRAWING_NAMES, ...MESSAGE_KINDS]],
-  [/^(write|append|read|drop|hold|deliver|wait) .*\b(to|from|on|until) $/, [SERVER]],
+  [after(['request', 'message', 'wait'], /.*\b(to|from|on|until) $/), [SERVER]],
   [/^wait $/, ['for', 'until']],
   [/^wait for $/, ['leader', 'candidate', 'timeout', 'term', 'replication', 'commit', 'apply', ...MESSAGES]],
   [/^wait until \S+ $/, ['is', 'votes', 'commits', 'applies', 'times out', 'steps down', 'has the entry']],
   [/^wait until \S+ is $/, ['leader', 'follower', 'candidate', 'pre-candidate']],
-  [/^(drop|hold|deliver) $/, MESSAGES],
-  [/^(drop|hold|deliver) /, ['from', 'to', 'nowait']],
+  [after(['message'], /$/), MESSAGES],
+  [after(['message']), ['from', 'to', 'nowait']],
   [/^write .*= ?\S.*(?<! as) $/, ['to', 'as', 'nowait']],
   [/^read \S.*(?<! as) $/, ['from', 'as', 'local', 'nowait']],
   [/^(try )?add \S+ $/, ['as learner', 'at once', 'nowait']],
-  [/^try $/, ['add', 'remove', 'promote', 'demote', 'change']],
+  [/^try $/, keywordsOf('membership')],
   [/^expect $/, ['no leader', 'write succeeds', 'write fails', 'voters', SERVER]],
   [/^expect .*\bon $/, [SERVER]],
   [/^expect .*\bon /, []],
@@ -67,9 +71,10 @@ const WORDS: [before: RegExp, words: readonly string[]][] = [
   [/^force .* at $/, ['snapshot']],
   [/^disk \S+ /, [SERVER, 'lies', 'ok']],
   [/^force \S+ /, [SERVER, 'at snapshot']],
-  [/^(wipe|force|disk|slow|try) /, [SERVER]],
-  [/^(elect|timeout|split-vote|transfer|partition|isolate|cut|heal) /, [SERVER, 'nowait']],
-  [/^(crash|restart|pause|resume|snapshot|remove|promote|demote|change) /, [SERVER, 'nowait']],
+  [after(['incident']), [SERVER]],
+  // The server is a new one.
+  [/^add /, []],
+  [after(['election', 'network', 'server', 'membership']), [SERVER, 'nowait']],
 ];
 
 /** `line` ends at the cursor. A complete word gets no suggestions, so that Enter starts a new line. */

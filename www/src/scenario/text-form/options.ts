@@ -1,15 +1,21 @@
-// The option lines of a text. This file imports nothing, since it loads with an element's script.
+// The option lines of a text. This file imports only the keywords, since it loads with an element's script.
 
-const OPTION =
-  /^(show|hide|allow|start|end|rest|loop|autoplay|compare|controls|id|scenario|variant|height|speed|theme|lang|loading|recorded|rule)(?:\s*[:=]\s*|\s+|$)(.*)/i;
-/** A line that is no option is an action or a wait, unless it is a setting, a log, an `expect`, a highlight, a note or a caption. */
-const ACTION = /^(?!title|cluster|expect|servers|spares|version|seed|timeouts|log|highlight|note|button)[a-z]/i;
+import { anyKeyword, CAPTION_SIGN, keywordsOf } from './keywords.js';
+
+const OPTION = new RegExp(String.raw`^(${anyKeyword('option', 'flag')})(?:\s*[:=]\s*|\s+|$)(.*)`, 'i');
+const FLAGS = keywordsOf('flag');
+const NO_ACTION = anyKeyword('setting', 'givenLog', 'check', 'highlight', 'note', 'button');
+/** For a line that is no option. */
+const ACTION = new RegExp(`^(?!${NO_ACTION})[a-z]`, 'i');
+const CAPTION = new RegExp(String.raw`^\s*${CAPTION_SIGN}\s*\S`);
+const GIVEN_LOG = new RegExp(String.raw`^\s*${anyKeyword('givenLog')}\b`, 'i');
+const BUTTON = new RegExp(String.raw`^[\s\u200b]*${anyKeyword('button')}\b`, 'i');
 /** A name in quotes. The option `hide` has underscores for its spaces. */
 const QUOTED = /["“'‘][^"“”'‘’]*["”'’]/g;
 /** Lines are tested one by one: over a whole text, `^\s*` takes quadratic time in a run of blank lines. */
 const linesOf = (text: string): string[] => text.split(/[\r\n]/);
 const hasLine = (text: string, start: RegExp): boolean => linesOf(text).some((line) => start.test(line));
-const hasButton = (text: string): boolean => hasLine(text.normalize('NFKC'), /^[\s\u200b]*button\b/i);
+const hasButton = (text: string): boolean => hasLine(text.normalize('NFKC'), BUTTON);
 
 /** The option lines of a text in the text form, as attributes of a figure. */
 export function optionsIn(text: string): Record<string, string> {
@@ -23,10 +29,10 @@ export function optionsIn(text: string): Record<string, string> {
     const name = word?.toLowerCase();
     const keepsCase = name === 'id' || name === 'lang' || name === 'recorded' || name === 'hide';
     const value = (keepsCase ? written : written.toLowerCase()).replace(/\s+/g, ' ');
-    if (/^\s*([>》]|&gt;)\s*\S/.test(line)) order += '>';
+    if (CAPTION.test(line)) order += '>';
     else if (!name && ACTION.test(code.trim())) order += 'a';
     else if (name === 'rule' && / o/.test(value.replace('=', ' '))) order += 'r';
-    if (name === 'loop' || name === 'autoplay' || name === 'compare') {
+    if (name && FLAGS.includes(name)) {
       if (!/^(off|no|false)$/.test(value)) options[name] = '';
     } else if (name === 'show') options[name] = value;
     else if (name === 'hide') {
@@ -42,7 +48,7 @@ export function optionsIn(text: string): Record<string, string> {
   }
   if (hasButton(text)) options.allow ??= 'buttons';
   // The history that leads to given logs has no captions. Where all actions precede caption 1, a start there has nothing to play.
-  if (hasLine(text, /^\s*logs?\b/i) && /^[^\S\r\n]*[>＞》]\s*\S/m.test(text))
+  if (hasLine(text, GIVEN_LOG) && /^[^\S\r\n]*[>＞》]\s*\S/m.test(text))
     options.start ??= /^r*a[ar]*>+$/.test(order) ? 'logs' : '1';
   return options;
 }

@@ -5,6 +5,7 @@ import { nearestName } from '../../../engine/spelling.js';
 import { MAX_SERVERS } from '../../../engine.js';
 import { MAX_NOTE_LENGTH } from '../../presentation/highlight.js';
 import { FIRST_VERSION, LATEST_VERSION } from '../compiler/versions.js';
+import { type Keyword, keywordsOf } from '../keywords.js';
 import { readServers } from '../names.js';
 import { optionsIn } from '../options.js';
 import type { Command, MembershipChange, Settings } from '../script.js';
@@ -129,7 +130,7 @@ const READERS: Record<string, Reader> = {
   recorded: ['recorded', unchecked],
   loop: flag('loop'),
   autoplay: flag('autoplay'),
-};
+} satisfies Record<Exclude<Keyword, 'button'>, Reader>;
 
 /** An example of each command, for completion in the Embed page. */
 export const commandExamples = (): string[] => [...Object.values(READERS).map(([example]) => example), BUTTON_EXAMPLE];
@@ -231,7 +232,7 @@ function timeout(line: Line): Command {
 }
 
 function attempt(line: Line): Command {
-  const changes = ['add', 'remove', 'promote', 'demote', 'change'];
+  const changes = keywordsOf('membership');
   if (!changes.includes(line.next)) throw line.unexpected(changes);
   const { waits, ...change } = readCommand(line) as MembershipChange;
   return { type: 'try', change, ...(waits === false && { waits }) };

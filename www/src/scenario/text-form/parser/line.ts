@@ -2,6 +2,7 @@ import { RULE_NAMES } from '../../../engine/catalog/names.js';
 import { type Arguments, type Failure, RaftError } from '../../../engine/error.js';
 import { nearestName } from '../../../engine/spelling.js';
 import type { RuleName } from '../../../engine.js';
+import { CAPTION_SIGN } from '../keywords.js';
 import { type TEXT_FORM, textError } from '../reasons.js';
 
 /** A server's id, or whichever server is leader when the line runs. */
@@ -14,7 +15,7 @@ export const QUOTE = /["“”][^"“”]*["“”]|['‘’][^'‘’]*['‘’
 const TOKEN = new RegExp(String.raw`${QUOTE.source}|[=|]|(?<!\S)(?:#|//).*|[^\s=|,、;。{}[\]()]+`, 'gs');
 export const COMMENT = /^(#|\/\/)/;
 /** Markdown in an HTML script element is not unescaped, and a Chinese keyboard types 》 for >. */
-export const CAPTION = /^(?:[>＞》]|&gt;)\s*(.*)$/s;
+export const CAPTION = new RegExp(String.raw`^${CAPTION_SIGN}\s*(.*)$`, 's');
 export const TITLE = /^title(?:\s*[:：=]\s*|\s+)(.+)$/is;
 /** A note's line, with its target and its text. Like a caption, the text is the rest of the line. */
 export const NOTE = new RegExp(String.raw`^\S+\s+((?:${QUOTE.source}|[^\s"“”'‘’「])+?)[:：]?\s+(\S.*)$`, 's');
