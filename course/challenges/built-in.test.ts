@@ -1,19 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { listFolder } from '../../tools/scripts/build/folders.mjs';
 import { testSample } from '../../www/testing/sample.js';
+import { scanFolder } from '../../www/testing/scan.js';
 import { sampledInCi, sized } from '../../www/testing/sized.js';
-import { Random } from './exercises/random.js';
 import { Attempt } from './attempt.js';
 import { builtInProblems, playProblems } from './check.js';
 import { describeMove } from './describe.js';
+import { Random } from './exercises/random.js';
 import { decodeMoves, encodeMoves } from './link.js';
 import { readChallenge } from './read.js';
 import { checkedChallenge } from './shape.js';
 
 const root = new URL('../../', import.meta.url);
-const namesIn = (folder: string) =>
-  listFolder(new URL(folder, root)).flatMap((name) => (name.endsWith('.yaml') ? [name.slice(0, -5)] : []));
+const namesIn = (folder: string) => scanFolder(new URL(folder, root), /\.yaml$/).map((name) => name.slice(0, -5));
 const textOf = (id: string) =>
   readFileSync(new URL(`course/content/challenges/${id.replace(/^task-/, 'tasks/')}.yaml`, root), 'utf8');
 

@@ -2,16 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { listFolder } from '../../tools/scripts/build/folders.mjs';
 import { readCurriculum } from '../../tools/scripts/site/course.mjs';
 import { withLineNumbers } from '../../tools/scripts/site/lesson-anchors.mjs';
 import { readLesson } from '../../tools/scripts/site/lesson-files.mjs';
-import { atLessonStep } from '../../www/testing/lesson-step.js';
-import { openCluster } from '../../www/testing/open-cluster.js';
-import { testSample } from '../../www/testing/sample.js';
+import { appearance, countBits } from '../../www/src/analysis/index.js';
 import { Cluster } from '../../www/src/engine.js';
 import { en } from '../../www/src/i18n/en/index.js';
-import { appearance, countBits } from '../../www/src/analysis/index.js';
 import { type LessonRun, type Step, versusOf } from '../../www/src/scenario/lessons/lesson.js';
 import { lessonFor } from '../../www/src/store/sources/lessons.js';
 import { scenarioNames } from '../../www/src/store/sources/scenarios.js';
@@ -19,14 +15,17 @@ import type { Source } from '../../www/src/store/sources/source.js';
 import { moveTo } from '../../www/src/store/story/pacing.js';
 import { pacedRun } from '../../www/src/store/story/story.js';
 import { Workshop } from '../../www/src/workshop.js';
+import { atLessonStep } from '../../www/testing/lesson-step.js';
+import { openCluster } from '../../www/testing/open-cluster.js';
+import { testSample } from '../../www/testing/sample.js';
+import { scanFolder } from '../../www/testing/scan.js';
 import { checkLesson, runsOf } from './check.js';
 import { extensionsOf } from './extensions.js';
 
 const at = (path: string) => new URL(`../../${path}`, import.meta.url);
 const scenarioText = (id: string) => readFileSync(at(`scenarios/${id}.json`), 'utf8');
 const namesIn = (folder: string, ending: string) =>
-  listFolder(at(folder))
-    .filter((name) => name.endsWith(ending))
+  scanFolder(at(folder), new RegExp(`\\${ending}$`))
     .map((name) => name.slice(0, -ending.length))
     .sort();
 const IDS = readCurriculum().chapters.flatMap(({ lessons }) => lessons);

@@ -11,6 +11,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { quickBuildNotice } from '../../bin/quick-build.mjs';
 import { SUPPORTED } from '../../course/go-test/cli/toolchain.mjs';
+import { scanFolder } from '../../www/testing/scan.js';
 import { DwarfEngine } from './build/dwarf-engine.mjs';
 import { listFolder } from './build/folders.mjs';
 import { LateDebugEngine, PLACEHOLDER_GLUE } from './build/late-debug-engine.mjs';
@@ -24,7 +25,7 @@ import { errorsOutside } from './checks/script-types.mjs';
 
 const read = (path: string) => readFileSync(at(path), 'utf8');
 
-test.each(listFolder(at('.github/workflows')))('%s builds with the chosen Rust, and without write access', (name) => {
+test.each(scanFolder(at('.github/workflows')))('%s builds with the chosen Rust, and without write access', (name) => {
   const workflow = parse(read(`.github/workflows/${name}`));
   const jobs: { permissions?: object; steps?: { run?: string; uses?: string }[] }[] = Object.values(workflow.jobs);
   const building = jobs.filter(({ steps }) => steps?.some(({ run = '' }) => /\b(npm|cargo) /.test(run)));
@@ -36,7 +37,7 @@ test.each(listFolder(at('.github/workflows')))('%s builds with the chosen Rust, 
 });
 
 test('CI sets no variable of Cargo or Rust, since a newcomer has none', () => {
-  const workflows = listFolder(at('.github/workflows')).map((name) => `.github/workflows/${name}`);
+  const workflows = scanFolder(at('.github/workflows')).map((name) => `.github/workflows/${name}`);
   for (const file of ['.ci/run', '.github/actions/setup/action.yml', ...workflows])
     expect(read(file), file).not.toMatch(/\b(CARGO_|RUST)[A-Z_]+/);
 });

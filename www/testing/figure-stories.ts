@@ -1,11 +1,12 @@
 // Texts for the tests of a figure's layout: six that were written as posts, and seeded ones.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { Random } from '../../course/challenges/exercises/random.js';
+import { scanFolder } from './scan.js';
 
 const FOLDER = new URL('stories/', import.meta.url);
 
-export const POSTS: [name: string, text: string][] = readdirSync(FOLDER).map((file) => [
+export const POSTS: [name: string, text: string][] = scanFolder(FOLDER).map((file) => [
   file.replace('.raft', ''),
   readFileSync(new URL(file, FOLDER), 'utf8').trim(),
 ]);

@@ -1,11 +1,11 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { sep } from 'node:path';
 import { expect, test } from 'vitest';
+import { scanFolder } from '../../../www/testing/scan.js';
 import { at } from '../build/paths.mjs';
 import { BROWSER_TESTS, browserTestsOf } from './browser-tests.mjs';
 
 const pathsIn = (folder: string) =>
-  readdirSync(at('www', folder), { recursive: true }).map((name) => `${folder}/${String(name).replaceAll(sep, '/')}`);
+  scanFolder(at('www', folder), /./, { recursive: true }).map((name) => `${folder}/${name}`);
 const SPECS = ['e2e', 'consumers'].flatMap(pathsIn).filter((path) => path.endsWith('.spec.ts'));
 const NAMED = Object.values(BROWSER_TESTS).flat();
 

@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 import { CORE_EVENTS } from '../../src/analysis/algorithm/handling.js';
 import type * as Devtools from '../../src/devtools.js';
 import type * as Engine from '../../src/engine.js';
+import { scanFolder } from '../../testing/scan.js';
 import { useSite } from '../support/harness.js';
 import { attachDebugger, mappedRanges } from './debugger.js';
 
@@ -94,8 +94,7 @@ test('a breakpoint at raft.source(event) is hit for every kind of event of the c
   await page.evaluate(`(async () => {
     globalThis.modules = { ...(await import(${engine})), ...(await import(${devtools})) };
   })()`);
-  const files = listFolder(FOLDER)
-    .filter((name) => name.endsWith('.json'))
+  const files = scanFolder(FOLDER, /\.json$/)
     .map((name) => readFileSync(new URL(name, FOLDER), 'utf8'))
     .filter((text) => !JSON.parse(text).cluster.design);
   const handle = await page.evaluateHandle(findCases, [...files, ...RARE]);

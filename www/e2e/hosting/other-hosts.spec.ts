@@ -1,9 +1,10 @@
 // Hosts that redirect or cache, sandboxed frames, and figures on another origin.
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
+import { scanFolder } from '../../testing/scan.js';
 import { ready } from '../support/element.js';
 import { useBlog } from '../support/foreign.js';
 import { useSite } from '../support/harness.js';
@@ -11,8 +12,7 @@ import { startStaticHost } from '../support/static-host.js';
 
 const site = useSite();
 const blog = useBlog();
-const builtPages = () =>
-  readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.html'));
+const builtPages = () => scanFolder(dist, /\.html$/, { recursive: true });
 
 test('no link of the site names an index.html', () => {
   const naming = [...builtPages(), 'docs/search.json'].filter((name) =>

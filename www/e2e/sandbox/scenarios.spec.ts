@@ -4,10 +4,10 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { listFolder } from '../../../tools/scripts/build/folders.mjs';
 import { raftSim, root } from '../../../tools/scripts/build/paths.mjs';
 import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
 import { plainText } from '../../src/scenario/lessons/lesson.js';
+import { scanFolder } from '../../testing/scan.js';
 import { holdBack, playToTheEnd, position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 
@@ -86,7 +86,7 @@ test('split brain: two leaders in different terms, one of which can commit; all 
 
 test('every experiment and variant, with and without its rule, is the same run in the browser as natively', async () => {
   const folder = new URL('../../../scenarios/', import.meta.url);
-  const names = listFolder(folder).filter((name) => name.endsWith('.json'));
+  const names = scanFolder(folder, /\.json$/);
   const scenarios = names.map((name) => readFileSync(new URL(name, folder), 'utf8')).filter(isOfRaft);
   const hashes: Record<string, unknown> = JSON.parse(
     readFileSync(new URL('../raft-sim/tests/all/expected-hashes.json', folder), 'utf8'),

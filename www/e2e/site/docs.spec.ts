@@ -1,6 +1,6 @@
 // The built manual.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
@@ -9,6 +9,7 @@ import { linksOf } from '../../../tools/scripts/docs/source.mjs';
 import { INVARIANTS } from '../../src/engine/catalog/names.js';
 import * as engine from '../../src/engine.js';
 import * as build from '../../src/grader.js';
+import { scanFolder } from '../../testing/scan.js';
 import { faults } from '../support/axe.js';
 import { useSite } from '../support/harness.js';
 
@@ -79,7 +80,7 @@ test('a Chinese page is in the navigation, and declares its language', async () 
 });
 
 test('no heading has the id of another element', () => {
-  for (const name of readdirSync(folder).filter((name) => name.endsWith('.html'))) {
+  for (const name of scanFolder(folder, /\.html$/)) {
     const ids = [...readFileSync(join(folder, name), 'utf8').matchAll(/<\w[^<>]* id="([^"]+)"/g)].map(([, id]) => id);
     expect(
       ids.filter((id, i) => ids.indexOf(id) < i),
@@ -105,7 +106,7 @@ test('on a phone the pages are in a drawer, and no page scrolls sideways', async
 });
 
 test('every link of the built manual names a file that exists, and an id in it', { tags: 'quick' }, () => {
-  const names = readdirSync(folder).filter((name) => name.endsWith('.html'));
+  const names = scanFolder(folder, /\.html$/);
   const pages = new Map(names.map((name) => [name, linksOf(read(name))]));
   const broken = [...pages].flatMap(([name, { links }]) =>
     links

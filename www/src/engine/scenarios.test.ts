@@ -4,14 +4,14 @@
 import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, test } from 'vitest';
-import { listFolder } from '../../../tools/scripts/build/folders.mjs';
+import { scanFolder } from '../../testing/scan.js';
 import { Cluster, type Scenario } from '../engine.js';
 import { Workshop } from '../workshop.js';
 
 const ROOT = new URL('../../../', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, ROOT), 'utf8');
 
-const FILES = listFolder(new URL('scenarios', ROOT)).filter((name) => name.endsWith('.json'));
+const FILES = scanFolder(new URL('scenarios', ROOT), /\.json$/);
 const EXPECTED: Record<string, { steps: number; events: number; traceHash: string; stateHash: string }> = JSON.parse(
   read('raft-sim/tests/all/expected-hashes.json'),
 );

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { listFolder } from '../../../tools/scripts/build/folders.mjs';
+import { scanFolder } from '../../testing/scan.js';
 import type { EventPayload } from '../analysis/index.js';
 import { Cluster } from '../engine.js';
 import { en } from './en/index.js';
@@ -16,7 +16,7 @@ const write = (key: string, value: string) =>
 
 test('no event of a scenario mentions an id, in either language', async () => {
   const languages = [en, zh].map((t) => withNames(t, () => ({ names: NAMES })));
-  const files = listFolder(SCENARIOS).filter((name) =>
+  const files = scanFolder(SCENARIOS).filter((name) =>
     /^(figure-8|stale-read|joint|snapshot|transfer).*\.json/.test(name),
   );
   expect(files.length).toBeGreaterThan(2);

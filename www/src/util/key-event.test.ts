@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { listFolder } from '../../../tools/scripts/build/folders.mjs';
+import { at } from '../../../tools/scripts/build/paths.mjs';
+import { scanSources } from '../../testing/scan.js';
 import { stepIntoKey, stepOutKey } from './debugger-keys.js';
 import { hasModifier } from './key-event.js';
 
@@ -35,10 +36,7 @@ test.each([
 });
 
 test('every file that listens to keys checks for a composition', () => {
-  const at = (path: string) => new URL(`../../${path}`, import.meta.url);
-  const files = ['src', 'app', 'docs']
-    .flatMap((folder) => listFolder(at(folder), { recursive: true }).map((it) => `${folder}/${it}`))
-    .filter((file) => /(?<!\.test)\.ts$/.test(file));
+  const files = scanSources(/(?<!\.test|\.spec)\.ts$/);
   const unchecked = files.filter((file) => {
     const text = readFileSync(at(file), 'utf8');
     return /(Listener\('|@)keydown/.test(text) && !text.includes('isComposing(event)');

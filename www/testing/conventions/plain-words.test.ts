@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { listFolder } from '../../../tools/scripts/build/folders.mjs';
+import { scanFolder, scanSources } from '../scan.js';
 
 const root = new URL('../../../', import.meta.url);
 
@@ -64,8 +64,8 @@ const sentences: Filter = (line) =>
 
 /** The files of a folder whose names end in `suffix`, without tests. */
 function files(folder: string, suffix: string, recursive = true): string[] {
-  const names = listFolder(new URL(folder, root), { recursive });
-  return names.filter((name) => name.endsWith(suffix) && !name.endsWith('.test.ts')).map((name) => folder + name);
+  const names = scanFolder(new URL(folder, root), new RegExp(`(?<!\\.test)\\${suffix}$`), { recursive });
+  return names.map((name) => folder + name);
 }
 
 const RUST = ['raft-sim', 'raft-wasm', 'raft-node-wasm'].flatMap((crate) => files(`${crate}/src/`, '.rs'));
@@ -143,21 +143,14 @@ const TITLE = /(?:(?<![.\w])(?:test|describe)(?:\.\w+)*|\))\(\s*(['"`])((?:\\.|(
 
 const titlesIn = (source: string): string[] => [...source.matchAll(TITLE)].map(([, , title = '']) => title);
 
-test.each(['www/src/', 'www/app/', 'www/e2e/', 'www/consumers/', 'www/testing/', 'tools/scripts/'])(
-  'test titles in %s: no invented words',
-  (folder) => {
-    const paths = listFolder(new URL(folder, root), { recursive: true })
-      .filter((name) => /\.(test|spec)\.ts$/.test(name))
-      .map((name) => folder + name);
-    expect(paths).not.toEqual([]);
-    const found = paths.flatMap((path) =>
-      titlesIn(readFileSync(new URL(path, root), 'utf8')).flatMap((title) =>
-        findings(title).map((finding) => `${path}: "${title}": ${finding}`),
-      ),
-    );
-    expect(found).toEqual([]);
-  },
-);
+test('test titles: no invented words', () => {
+  const found = scanSources(/\.(test|spec)\.ts$/).flatMap((path) =>
+    titlesIn(readFileSync(new URL(path, root), 'utf8')).flatMap((title) =>
+      findings(title).map((finding) => `${path}: "${title}": ${finding}`),
+    ),
+  );
+  expect(found).toEqual([]);
+});
 
 test('titles are found after modifiers and line breaks', () => {
   const source = 'describe("a", () => test.each([f(1)])(\n`b %s`, () => /x/.test("c", 1)))';

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { findAnchor } from '../../../../tools/scripts/build/core-places.mjs';
-import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { testSample } from '../../../testing/sample.js';
+import { scanFolder } from '../../../testing/scan.js';
 import { sampledInCi } from '../../../testing/sized.js';
 import { describePlace } from '../../debugger/source.js';
 import { attach } from '../../devtools.js';
@@ -103,7 +103,7 @@ function checkSteps(name: string, cluster: Cluster, next: () => boolean, most: n
 }
 
 async function checkScenarios(most: number) {
-  for (const file of sampledInCi(listFolder(new URL('scenarios', ROOT)), { stride: 6 })) {
+  for (const file of sampledInCi(scanFolder(new URL('scenarios', ROOT)), { stride: 6 })) {
     if (!file.endsWith('.json') || scenario(file.slice(0, -5)).cluster.design) continue;
     using whole = await Cluster.fromScenario(read(`scenarios/${file}`));
     for (const run of whole.runs()) {

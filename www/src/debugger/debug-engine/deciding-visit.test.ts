@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { type Debugger, Session } from 'node:inspector';
 import { SourceMap, type SourceMapping } from 'node:module';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
+import { scanFolder } from '../../../testing/scan.js';
 import { sampledInCi, sized } from '../../../testing/sized.js';
 import type { SourceAnchor } from '../../analysis/algorithm/anchors.js';
 import { eventOfRule, explainEvent, explainStep } from '../../analysis/algorithm/explain.js';
@@ -89,7 +89,7 @@ const stopAt = (place: SourceAnchor, value: unknown = null): Stop[] => [
 const eventsOf = (cluster: Cluster): EventView[] => cluster.events({ limit: 100_000 }).filter(({ step }) => step > 0);
 
 async function* builtInRuns(): AsyncGenerator<[string, Cluster]> {
-  const files = listFolder(SCENARIOS).filter((name) => name.endsWith('.json'));
+  const files = scanFolder(SCENARIOS, /\.json$/);
   for (const file of sampledInCi(files, { stride: 6 })) {
     const text = readFileSync(new URL(file, SCENARIOS), 'utf8');
     if (JSON.parse(text).cluster.design) continue;

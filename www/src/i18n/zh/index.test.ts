@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { BAR_STRINGS } from '../../../app/bar-strings.mjs';
 import { en as siteEnglish } from '../../../app/en.js';
 import { CHAPTERS, titlesIn } from '../../../app/experiments.js';
 import { zh as site } from '../../../app/zh.js';
+import { scanFolder } from '../../../testing/scan.js';
 import { INVARIANTS, METRIC_UNITS } from '../../engine/catalog/names.js';
 import { contrast as contrastEn } from '../en/contrast.js';
 import { author as authorEn } from '../en/features/author.js';
@@ -135,7 +135,7 @@ describe('the interface', () => {
 });
 
 describe('the scenarios', () => {
-  const files = listFolder(new URL('scenarios', ROOT)).filter((name) => name.endsWith('.json'));
+  const files = scanFolder(new URL('scenarios', ROOT), /\.json$/);
 
   /** Every text of a document, by its path. */
   function* texts(value: unknown, path: string): Generator<[path: string, text: { en: string; zh?: string }]> {

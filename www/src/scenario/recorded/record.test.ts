@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
 import { testSample } from '../../../testing/sample.js';
+import { scanFolder } from '../../../testing/scan.js';
 import type { Run, RunState } from '../../engine/run.js';
 import { type Action, Cluster } from '../../engine.js';
 import { parseHighlight } from '../presentation/highlight.js';
@@ -13,7 +13,7 @@ import { RecordedRun } from './recorded-run.js';
 
 const SCENARIOS = new URL('../../../../scenarios/', import.meta.url);
 const scenario = (name: string) => readFileSync(new URL(name, SCENARIOS), 'utf8');
-const FILES = listFolder(SCENARIOS).filter((name) => name.endsWith('.json') && !/"design"/.test(scenario(name)));
+const FILES = scanFolder(SCENARIOS).filter((name) => name.endsWith('.json') && !/"design"/.test(scenario(name)));
 /** Between them: violations, snapshots, clients and their retries, partitions and crashes. */
 const SAMPLE = ['figure-8.json', 'stale-read.json', 'install-snapshot.json', 'executed-twice.json'];
 /** In a long run, logs and the history are compared whole at every hundredth step, and otherwise by this many last items. */

@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { listFolder } from '../../../../tools/scripts/build/folders.mjs';
+import { scanFolder } from '../../../testing/scan.js';
 import { Transcript } from '../../engine/formats/transcript.js';
 import { Cluster } from '../../engine.js';
 import { en } from '../../i18n/en/index.js';
@@ -93,7 +93,7 @@ test('only the damaged fields of a stored run are dropped', async () => {
 
 test('every built-in scenario passes the validation of stored scenarios', () => {
   const folder = new URL('../../../../scenarios/', import.meta.url);
-  const names = listFolder(folder).filter((name) => name.endsWith('.json'));
+  const names = scanFolder(folder, /\.json$/);
   expect(names.length).toBeGreaterThan(50);
   for (const name of names)
     expect(() => scenario(JSON.parse(readFileSync(new URL(name, folder), 'utf8')), name)).not.toThrow();

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { listFolder } from '../../../../../tools/scripts/build/folders.mjs';
+import { scanFolder } from '../../../../testing/scan.js';
 import { Cluster } from '../../../engine.js';
 import { MAX_SCENARIO } from './draft.js';
 import { layOut } from './layout-json.js';
@@ -116,7 +116,7 @@ test('an error that only the engine finds is reported at the path that it names'
 });
 
 test('every built-in scenario is free of mistakes', async () => {
-  for (const file of listFolder(SCENARIOS)) {
+  for (const file of scanFolder(SCENARIOS)) {
     expect([file, told(readFileSync(new URL(file, SCENARIOS), 'utf8'))]).toEqual([file, []]);
   }
 });

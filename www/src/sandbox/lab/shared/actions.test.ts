@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { listFolder } from '../../../../../tools/scripts/build/folders.mjs';
+import { scanFolder } from '../../../../testing/scan.js';
 import type { Action } from '../../../analysis/index.js';
 import { Cluster } from '../../../engine.js';
 import { en } from '../../../i18n/en/index.js';
@@ -50,7 +50,7 @@ const said = (cluster: Cluster) =>
 
 test('every action of every scenario is described in the words of the engine', { tags: 'full' }, async () => {
   const kinds = new Set<string>();
-  for (const file of listFolder(SCENARIOS)) {
+  for (const file of scanFolder(SCENARIOS)) {
     if (OTHER_DESIGNS.has(file)) continue;
     const cluster = await Cluster.fromScenario(readFileSync(new URL(file, SCENARIOS), 'utf8'));
     cluster.runScript({ maxSteps: 20_000 });
