@@ -278,7 +278,7 @@ test('the line comes back after a reload, and names the move that Undo takes bac
   await keeps(page);
   await page.reload();
   await ready(page);
-  await expect.poll(line).toBe(said);
+  await expect.poll(line).toBe(`${said} Play from the start`);
   await press('undo-action');
   await expect.poll(line).toBe('Just before you asked for a snapshot. S1 leads, and reaches 5 of 5 servers.');
   await press('back');

@@ -94,6 +94,10 @@ export interface RecentList {
   nextRow(rows: Locator, turn: number): Locator;
 }
 
+/** Each row has a second button, which deletes it. */
+const openers = (dialog: Locator): Locator =>
+  dialog.getByRole('listitem').getByRole('button').filter({ hasNotText: /^Delete$/ });
+
 export const RECENT_RUNS: RecentList = {
   async open(page) {
     const menu = page.getByRole('combobox', { name: 'Cluster or experiment' });
@@ -102,7 +106,7 @@ export const RECENT_RUNS: RecentList = {
     await menu.selectOption({ label: 'Recent runs…' });
     const dialog = page.getByRole('dialog', { name: 'Recent runs' });
     await dialog.locator('ul, .empty').waitFor();
-    return dialog.getByRole('listitem').getByRole('button');
+    return openers(dialog);
   },
   // A run that has been opened moves to the top.
   nextRow: (rows) => rows.last(),
@@ -114,7 +118,7 @@ export const RECENT_POSTS: RecentList = {
     await button(page, 'Recent').click();
     const dialog = page.getByRole('dialog', { name: 'Recent' });
     await dialog.locator('footer').waitFor();
-    return dialog.getByRole('listitem').getByRole('button');
+    return openers(dialog);
   },
   nextRow: (rows, turn) => rows.nth(turn),
 };

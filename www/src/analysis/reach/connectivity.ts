@@ -44,7 +44,7 @@ export const quorumRulesOf = (run: RunState): QuorumRules => ({
 
 /**
  * Who can reach whom at one step of a run. Create a new one after the run has moved to another step. Its default answers
- * decide where a move stops, so they must stay as released. Sentences ask `Reach`, which knows more.
+ * decide where a move stops, which a published figure's text relies on. Sentences ask `Reach`, which knows more.
  */
 export class Connectivity {
   readonly membership: ClusterMembership;
