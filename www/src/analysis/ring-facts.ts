@@ -87,6 +87,8 @@ export interface ClientFact {
   stale: boolean;
   /** The server has crashed since it answered. A post then draws no line to it. */
   serverCrashed?: boolean;
+  /** The words for an operator's refused membership change. `operation` then has only the times and the outcome. */
+  refused?: { request: string; answer: string };
 }
 
 /** A message that did not arrive. */

@@ -1,9 +1,10 @@
 import { html, nothing, render } from 'lit';
 import { mainViolation } from '../analysis/cluster/invariants.js';
 import type { CoreStrings } from '../i18n/index.js';
+import { causeText } from '../i18n/violation-cause.js';
 import type { PanelContext, RunPanel } from '../ui/panel.js';
 
-/** Says that a figure's run is not Raft as published, and which property it has violated. */
+/** Says that a figure's run is not Raft as published, which property it has violated, and which of an operator's actions led to that. */
 export function mount({ store, t, root }: PanelContext<CoreStrings>): RunPanel {
   return {
     update() {
@@ -15,8 +16,10 @@ export function mount({ store, t, root }: PanelContext<CoreStrings>): RunPanel {
         : rulesOff.length > 0
           ? html`<span class="modified" title=${t.modifiedHint(rulesOff.map(({ name }) => t.ruleName(name)))}>${t.modified(rulesOff.length)}</span>`
           : nothing;
+      // Compared runs have one line for their status.
+      const cause = violation && !root.closest('.compared') && causeText(violation, t);
       render(
-        html`${label}${violation ? html`<span class="violated">${t.figure.violated(t.invariantName(violation.invariant, violation.name), violation.invariant)}</span>` : nothing}`,
+        html`${label}${violation ? html`<span class="violated">${t.figure.violated(t.invariantName(violation.invariant, violation.name), violation.invariant)}</span>` : nothing}${cause ? html`<span class="violation-cause">${cause}</span>` : nothing}`,
         root,
       );
     },

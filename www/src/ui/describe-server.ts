@@ -12,7 +12,7 @@ export interface ServerStanding extends MemberStatus {
 
 export interface ServerDescription {
   role: string;
-  /** What the role leaves out about its membership. */
+  /** What the role leaves out about its membership and its disk. */
   notes: string[];
   /** A voter is filled and a learner dashed, as are a crashed server and a pre-candidate. `thin`: it is not a member. `pale`: an old leader. */
   outline: 'filled' | 'dashed' | 'thin' | 'pale';
@@ -21,7 +21,7 @@ export interface ServerDescription {
 
 export function describeServer(
   server: FrameServer,
-  { member, exit, behind, isOld }: ServerStanding,
+  { member, exit, behind, isOld, intervention, slowDiskMs, showsVoters, configuration }: ServerStanding,
   t: CoreStrings,
 ): ServerDescription {
   const look = appearance(server);
@@ -31,10 +31,14 @@ export function describeServer(
     ...(isLearner && !isFollower ? [words.learnerNote] : []),
     ...(exit ? [words[exit]] : isOutsider ? [words.outsider] : []),
     ...(behind > 0 ? [words.behind(behind)] : []),
+    ...(showsVoters ? [words.ownVoters(configuration.voters.map((id) => t.serverName(id)))] : []),
+    ...(server.diskLies ? [words.diskLies] : []),
+    ...(slowDiskMs ? [words.slowDisk(slowDiskMs)] : []),
   ];
+  const role = intervention ? words.stopped[intervention] : isLearner && isFollower ? words.learner : t.role[look];
   const isDashed = isLearner || look === 'crashed' || look === 'preCandidate';
   return {
-    role: isOld ? words.oldLeader : isLearner && isFollower ? words.learner : t.role[look],
+    role: isOld ? words.oldLeader : role,
     notes,
     outline: isOutsider ? 'thin' : isDashed ? 'dashed' : isOld ? 'pale' : 'filled',
     colour: isOutsider && isFollower ? 'crashed' : look === 'preCandidate' ? 'precandidate' : look,

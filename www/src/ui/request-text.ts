@@ -31,7 +31,8 @@ export function requestText(operation: OperationView, isLabel = false, length = 
 }
 
 /** The outcome of a request. `read` is the text for the value that a read has returned. */
-export function outcomeText({ operation, stale }: ClientFact, read: string, t: CoreStrings): string {
+export function outcomeText({ operation, stale, refused }: ClientFact, read: string, t: CoreStrings): string {
+  if (refused) return refused.answer;
   const { kind, outcome, matched } = operation;
   const words = t.cluster.answer;
   if (outcome === null) return '?';

@@ -57,8 +57,12 @@ export function configurationIndexes(run: RunState): number[] {
     known?.branch === branch && known.headStep <= headStep ? known : { events: 0, indexes: new Set<number>() };
   const { indexes } = read;
   if (events > read.events)
-    for (const event of run.lastEvents({ since: read.events, limit: events, kinds: ['configurationChanged'] }))
-      if (event.kind === 'configurationChanged') indexes.add(event.data.index);
+    for (const event of run.lastEvents({
+      since: read.events,
+      limit: events,
+      kinds: ['configurationChanged', 'forced'],
+    }))
+      if (event.kind === 'configurationChanged' || event.kind === 'forced') indexes.add(event.data.index);
   changesRead.set(run, { branch, headStep, events: Math.max(events, read.events), indexes });
   if (indexes.size > 0) return [...indexes].sort((a, b) => a - b);
 

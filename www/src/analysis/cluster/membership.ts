@@ -13,11 +13,13 @@ import {
   type StoredConfiguration,
   storedConfigurations,
 } from './configurations.js';
+import { type DiskFacts, readDisk } from './disks.js';
+import { leftOutByForce } from './forced-recovery.js';
 import { isQuorum } from './majority.js';
 import { currentLeader, newestServer } from './newest.js';
 
-/** One server's place in the cluster. */
-export interface MemberStatus {
+/** One server's place in the cluster, and the state of its disk. */
+export interface MemberStatus extends DiskFacts {
   /** The configuration that it uses. It has no voters while the server knows none. */
   configuration: Configuration;
   /** It knows no configuration, or one from before the agreed one. */
@@ -32,6 +34,10 @@ export interface MemberStatus {
   behind: number;
   /** Only an entry that the newest log lacks has added it, and it has heard nothing of that. */
   isStillSpare?: boolean;
+  /** After a forced recovery has split the servers: those on its side of the split. */
+  peers?: readonly number[];
+  /** No common configuration describes it, so its own voters are named. */
+  showsVoters?: boolean;
 }
 
 export interface ClusterMembership {
@@ -41,6 +47,8 @@ export interface ClusterMembership {
   agreed: Configuration;
   /** That of the newest log. */
   latest: Configuration;
+  /** The servers that a forced recovery left out. `agreed` and `latest` ignore their logs. */
+  leftOut: readonly number[];
 }
 
 /** All servers but the spares. */
@@ -49,6 +57,26 @@ export const drawnServers = (frame: Frame, membership?: ClusterMembership): Fram
 
 /** `indexes` may be those of a later step. */
 export function readMembership(run: RunState, indexes = configurationIndexes(run)): ClusterMembership {
+  const { servers: all } = run.frame();
+  const leftOut = indexes.length > 0 ? leftOutByForce(run, indexes) : [];
+  const isUp = (id: number) => all[id - 1]?.status !== STATUS.crashed;
+  const { servers, agreed, latest } = readConfigurations(run, indexes, leftOut);
+  const statuses = all.map((server, i): MemberStatus => {
+    const status = { ...(servers[i] as MemberStatus), ...readDisk(run, server) };
+    if (leftOut.length > 0)
+      status.peers = all.flatMap(({ id }) => (leftOut.includes(id) === leftOut.includes(server.id) ? id : []));
+    const isDisputed = isUp(server.id) && leftOut.some(isUp) && status.configuration.voters.length > 0;
+    if (isDisputed || status.intervention === 'forced') status.showsVoters = true;
+    return status;
+  });
+  return { servers: statuses, agreed, latest, leftOut };
+}
+
+function readConfigurations(
+  run: RunState,
+  indexes: readonly number[],
+  leftOut: readonly number[],
+): Omit<ClusterMembership, 'leftOut'> {
   const frame = run.frame();
   const initial = initialConfiguration(run);
   const ordinary: MemberStatus = {
@@ -71,12 +99,15 @@ export function readMembership(run: RunState, indexes = configurationIndexes(run
   }
 
   const logs = frame.servers.map(({ id }) => storedConfigurations(run, id, indexes));
-  const newest = newestServer(frame.servers) as FrameServer;
+  const included = frame.servers.filter(({ id }) => !leftOut.includes(id));
+  const newest = newestServer(included) as FrameServer;
   const latest = views[newest.id - 1]?.configuration ?? initial;
   // An entry that the newest log lacks adds and removes nobody, unless it is committed.
-  const all = frame.servers
-    .flatMap(({ commitIndex }, i) =>
-      (logs[i] ?? []).filter((entry, at) => at === 0 || entry.index <= commitIndex || hasEntry(run, newest, entry)),
+  const all = included
+    .flatMap(({ id, commitIndex }) =>
+      (logs[id - 1] ?? []).filter(
+        (entry, at) => at === 0 || entry.index <= commitIndex || hasEntry(run, newest, entry),
+      ),
     )
     .sort(byPosition);
   // A snapshot holds only what is committed.
@@ -92,6 +123,8 @@ export function readMembership(run: RunState, indexes = configurationIndexes(run
     const { id } = server;
     const configuration = views[i]?.configuration ?? initial;
     if (isSpare(server)) return { ...ordinary, configuration, isOutdated: true };
+    if (leftOut.includes(id))
+      return { ...ordinary, configuration, isOutdated: true, member: membershipIn(configuration, id) };
     const names = (entry: Configuration) => isMember(entry, id);
     const own = logs[i] ?? [];
     const later = after(own.at(-1) ?? initial);

@@ -12,9 +12,10 @@ const rank = (server: FrameServer): number => (isLeader(server) ? server.term : 
 export const newestServer = (servers: readonly FrameServer[]): FrameServer | undefined =>
   servers.toSorted((a, b) => rank(b) - rank(a) || +isLeader(b) - +isLeader(a) || b.lastIndex - a.lastIndex)[0];
 
-/** Whether a running server acts as leader although a later term has had one. */
-export const isOldLeader = (server: FrameServer, { servers }: Frame): boolean =>
-  appearance(server) === 'leader' && servers.some((other) => rank(other) > server.term);
+/** Whether a running server acts as leader although a later term has had one. If `peers` are given, only their terms count. */
+export const isOldLeader = (server: FrameServer, { servers }: Frame, peers?: readonly number[]): boolean =>
+  appearance(server) === 'leader' &&
+  servers.some((other) => rank(other) > server.term && (!peers || peers.includes(other.id)));
 
 /** The running leader, unless only old leaders are left. */
 export function currentLeader(frame: Frame): FrameServer | undefined {

@@ -42,15 +42,29 @@ export class EntryHistory {
     }
     const since = this.#read.events;
     if (events > since) {
-      const added = this.#run.lastEvents({ since, limit: events, kinds: ['commitAdvanced', 'entriesTruncated'] });
-      for (const event of added.reverse()) this.#events.push(event);
+      const added = this.#run.lastEvents({
+        since,
+        limit: events,
+        kinds: ['commitAdvanced', 'entriesTruncated', 'wiped'],
+      });
+      for (const event of added.reverse())
+        if (event.kind !== 'wiped' || this.#isEmptyAt(event.step)) this.#events.push(event);
     }
     this.#read = { branch, headStep, events: Math.max(since, events) };
-    const past = this.#events.filter(({ id }) => id < events);
+    const all = this.#events.filter(({ id }) => id < events);
+    // Once every log is wiped, new entries can equal old ones.
+    const past = all.slice(all.findLastIndex(({ kind }) => kind === 'wiped') + 1);
     this.commits = past.filter((event) => event.kind === 'commitAdvanced');
     this.truncations = past.filter((event) => event.kind === 'entriesTruncated');
     this.#highest = this.commits.reduce((highest, { data }) => Math.max(highest, data.to), 0);
     return this;
+  }
+
+  #isEmptyAt(step: number): boolean {
+    return this.#run
+      .at(step)
+      .frame()
+      .servers.every(({ lastIndex }) => lastIndex === 0);
   }
 
   /** Whether any server has committed this entry. A caller that has windows of the current logs can pass them. */

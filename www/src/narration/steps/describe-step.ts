@@ -7,6 +7,7 @@ import { readMoveNote } from '../../analysis/staging-move.js';
 import type { Run } from '../../engine/run.js';
 import { namesIn } from '../../i18n/named.js';
 import { stagingLabels } from '../../i18n/staging.js';
+import { causeText } from '../../i18n/violation-cause.js';
 import { stagingMoves } from '../../moves/staging/recorded.js';
 import { languageIn } from '../../util/language.js';
 import { describeStaging } from '../staging/describe.js';
@@ -98,7 +99,8 @@ function describeViolation(step: Step): Phrase | undefined {
   const main = mainViolation(violations, undefined);
   if (!main) return undefined;
   const name = step.t.invariantName(main.invariant, main.name);
-  return say(`This violates “${name}”.`, `这违反了“${name}”。`);
+  const cause = 'cause' in main ? causeText(main, step.t) : '';
+  return say(`This violates “${name}”.${cause && ` ${cause}.`}`, `这违反了“${name}”。${cause && `${cause}。`}`);
 }
 
 function describeServer(step: Step): Phrase | undefined {

@@ -13,7 +13,7 @@ import { capitalize } from '../../util/capitalize.js';
 import { shorten } from '../../util/shorten.js';
 import { type Phrase, say, voterCounts } from './phrases.js';
 
-export type StepStrings = Pick<Strings, 'tag' | 'serverName' | 'happened' | 'ruleName' | 'invariantName'>;
+export type StepStrings = Pick<Strings, 'tag' | 'serverName' | 'happened' | 'ruleName' | 'invariantName' | 'figure'>;
 
 /** A longer list of servers is replaced by their number. */
 const MAX_NAMES = 3;

@@ -65,7 +65,7 @@ export function describeRing(
   const words = WORDS[languageIn(t.tag)];
   const servers = drawnServers(frame, membership).map((server) => {
     const status = membership.servers[server.id - 1] as MemberStatus;
-    const isOld = isOldLeader(server, frame);
+    const isOld = isOldLeader(server, frame, status.peers);
     const notes = t.cluster.serverNotes({ ...status, isOld, elected: false, commits: false, picked: false });
     const whole = t.serverLabel(server, appearance(server));
     // The label ends with the commitIndex.
@@ -93,7 +93,7 @@ export function describeLogs({ run, t }: PosterMoment): string {
   const logs = drawnServers(run.frame(), membership).map((server) => {
     const { id, lastIndex, lastIncludedIndex } = server;
     const notes = words.list([
-      ...(isOldLeader(server, run.frame()) ? [t.cluster.oldLeader] : []),
+      ...(isOldLeader(server, run.frame(), membership.servers[id - 1]?.peers) ? [t.cluster.oldLeader] : []),
       ...(membership.servers[id - 1]?.exit === 'removed' ? [t.cluster.removed] : []),
     ]);
     const name = notes ? words.noted(t.serverName(id), notes) : t.serverName(id);

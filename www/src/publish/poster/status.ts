@@ -1,14 +1,15 @@
 import { mainViolation } from '../../analysis/cluster/invariants.js';
+import { causeText } from '../../i18n/violation-cause.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import { rulesEverOff } from '../../store/queries/modified.js';
 import type { PosterMoment } from './view.js';
 
 export interface Badge {
-  name: 'rule' | 'modified' | 'violated';
+  name: 'rule' | 'modified' | 'violated' | 'cause';
   text: string;
 }
 
-/** Says that the run is not Raft as published, and which property it has violated. */
+/** Says that the run is not Raft as published, which property it has violated, and which of an operator's actions led to that. */
 export function statusOf({ run, t }: PosterMoment, { compare }: FigureOptions): Badge[] {
   const { rule: about, breaks } = run.experiment;
   const rule = compare && run.rules().find(({ name }) => name === about);
@@ -20,5 +21,7 @@ export function statusOf({ run, t }: PosterMoment, { compare }: FigureOptions): 
   if (rule) badges.push({ name: 'rule', text: t.figure.withRule(rule.on, t.ruleName(rule.name)) });
   else if (rulesOff > 0) badges.push({ name: 'modified', text: t.modified(rulesOff) });
   if (violated) badges.push({ name: 'violated', text: violated });
+  const cause = violation && !compare && causeText(violation, t);
+  if (cause) badges.push({ name: 'cause', text: cause });
   return badges;
 }

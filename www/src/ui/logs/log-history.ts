@@ -3,6 +3,7 @@ import {
   configurationBefore,
   configurationIndexes,
 } from '../../analysis/cluster/configurations.js';
+import { latestEvents } from '../../analysis/events/latest-events.js';
 import type { EventView, LogEntryView, LogWindow } from '../../analysis/index.js';
 import { EntryHistory, isSameEntry } from '../../analysis/logs/entry-history.js';
 import type { Run } from '../../engine/run.js';
@@ -24,7 +25,7 @@ export class LogHistory {
   readonly #history: EntryHistory;
   #truncations: EntryHistory['truncations'] = [];
   readonly #configurations = new Map<string, Configuration>();
-  /** By server and last index. */
+  /** By server, last index and the server's status. */
   readonly #snapshots = new Map<string, SnapshotState | null>();
 
   /** Truncations before the event `firstId` leave no trace. */
@@ -59,7 +60,8 @@ export class LogHistory {
 
   /** The state in a server's snapshot, which ends at `index`. `null` if no step of the run shows it. */
   snapshotState(server: number, index: number): SnapshotState | null {
-    const key = `${server} ${index}`;
+    // The values of a forced snapshot may be unknown until its server has started.
+    const key = `${server} ${index} ${this.#run.frame().servers[server - 1]?.status}`;
     if (!this.#snapshots.has(key)) this.#snapshots.set(key, findSnapshotState(this.#run, server, index));
     return this.#snapshots.get(key) ?? null;
   }
@@ -73,10 +75,12 @@ export class LogHistory {
     return this.#history.isSuperseded(entry);
   }
 
-  /** By index, from `first` to `last`: the entry that was last removed from this log, unless the log has it again. */
+  /** By index, from `first` to `last`: the entry that was last removed from this log, unless the log has it again or was wiped. */
   overwritten(log: LogWindow, first: number, last: number): Map<number, Overwritten> {
     const found = new Map<number, Overwritten>();
-    for (const truncation of this.#truncations.filter(({ server }) => server === log.server).slice(-MAX_TRUNCATIONS)) {
+    const own = this.#truncations.filter(({ server }) => server === log.server).slice(-MAX_TRUNCATIONS);
+    const [wipe] = own.length > 0 ? latestEvents(this.#run, { server: log.server, kinds: ['wiped'] }) : [];
+    for (const truncation of own.filter(({ id }) => id > (wipe?.id ?? -1))) {
       const { step, data } = truncation;
       for (let index = Math.max(first, data.first, log.firstIndex); index <= Math.min(last, data.last); index++) {
         const entry = this.#history.entryAt(step - 1, log.server, index);

@@ -60,7 +60,7 @@ export function readLogs(source: LogSource, { first, count }: { first: number; c
     const { id, commitIndex, lastApplied, durableIndex, lastIndex } = server;
     const log = logs[id - 1] as LogWindow;
     const status = membership.servers[id - 1] as MemberStatus;
-    const isOld = !source.isAsking && isOldLeader(server, frame);
+    const isOld = !source.isAsking && isOldLeader(server, frame, status.peers);
     const isLearner = status.member === 'learner' && appearance(server) === 'follower';
     const entries = log.entries.map((entry) => shownEntry(entry, given));
     const described = describeShown(run, log, source);

@@ -1,7 +1,7 @@
 // What a snapshot holds, and what its cell says.
 
 import type { LogWindow } from '../../analysis/index.js';
-import { can, type Run } from '../../engine/run.js';
+import { atHead, can, type Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 
 export interface SnapshotState {
@@ -11,6 +11,7 @@ export interface SnapshotState {
 }
 
 const MAX_KEYS = 12;
+const MAX_RESTARTS = 64;
 
 /** A run does not list the keys of a finished snapshot, so they are read at the step at which the server took or installed it. */
 export function findSnapshotState(
@@ -20,14 +21,22 @@ export function findSnapshotState(
   upTo = run.frame().header.step,
 ): SnapshotState | null {
   if (!can(run, 'raft')) return null;
-  let low = 0;
+  // Only a wipe lowers the index of a server's snapshot.
+  let low = run.at(upTo).lastEvents({ server, kinds: ['wiped'] })[0]?.step ?? 0;
   let high = upTo;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     if (run.at(middle).log(server, 1, 1).lastIncludedIndex >= index) high = middle;
     else low = middle + 1;
   }
-  for (const step of [low, Math.max(0, low - 1)]) {
+  const steps = [low, Math.max(0, low - 1)];
+  // A forced recovery writes the snapshot of a stopped server, which loads it when it starts.
+  const [forced] = run.at(low).lastEvents({ server, kinds: ['forced'] });
+  if (forced?.step === low) {
+    const restarts = atHead(run).lastEvents({ server, kinds: ['restarted'], since: forced.id, limit: MAX_RESTARTS });
+    steps.push(...restarts.slice(-1).map(({ step }) => step));
+  }
+  for (const step of steps) {
     const then = run.at(step);
     const { lastApplied, snapshotBegun, state, stateTruncated } = then.inspect(server);
     const held = snapshotBegun === index && then.details(server).snapshotState;

@@ -5,10 +5,12 @@ import { can, type Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { displayOf } from '../../scenario/presentation/display.js';
 import { reveals, targetsOf } from '../../scenario/presentation/highlight.js';
+import { markersOf } from '../../store/queries/marker-feed.js';
 import type { Store } from '../../store/store.js';
 import type { Actor } from '../../ui/actor.js';
 import { messagesAtRest } from '../../ui/cluster/at-rest.js';
 import { readData, withCommonQuality } from '../../ui/cluster/facts.js';
+import { withRefusedChange } from '../../ui/cluster/refused-change.js';
 import { childHost, type PanelContext, type RunPanel } from '../../ui/panel.js';
 import { clientsInPost, finalServers, laterServers, lossesShown } from './in-post.js';
 import { Losses } from './messages/losses.js';
@@ -49,6 +51,7 @@ export function mountRing(
     const { summary } = store;
     const named = targetsOf(store.state.highlight, 'client').map(({ name }) => name);
     const data = readData(run, summary.violations, named, store.story?.given);
+    data.clients = withRefusedChange(data.clients, markersOf(run), run, context.t);
     // Once the reader has made a move, show only the latest requests, because the earlier responses would pile up.
     const sinceMs = (store.moves?.count && data.clients[0]?.operation.calledMs) || 0;
     const freePlay = hooks.freePlay?.applies() ? hooks.freePlay : undefined;

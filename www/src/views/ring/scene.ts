@@ -270,7 +270,7 @@ function collectNotes(server: FrameServer, state: SceneState): ServerNotes {
     hidesTimer: hides(highlight, 'timers'),
     hidesTerm: hides(highlight, 'terms'),
     isBrief,
-    isOld: !design && !state.isAsking && isOldLeader(server, frame),
+    isOld: !design && !state.isAsking && isOldLeader(server, frame, state.membership.servers[id - 1]?.peers),
     stale: clients.some(
       ({ stale, operation: read }) =>
         stale && read.server === id && read.key === first?.key && read.value === first.value,

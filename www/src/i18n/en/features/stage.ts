@@ -1,3 +1,4 @@
+import type { Intervention } from '../../../analysis/cluster/disks.js';
 import type { Membership, WayState } from '../../../analysis/ring-facts.js';
 import { span } from '../../ranges.js';
 
@@ -27,6 +28,11 @@ export const cluster = {
   leaving: 'leaving',
   removed: 'removed',
   behind: (entries: number): string => `${entries} ${entries === 1 ? 'entry' : 'entries'} behind`,
+  /** In place of the role of a server that an operator has stopped. */
+  stopped: { wiped: 'Wiped', forced: 'Forced' },
+  ownVoters: (names: string[]): string => `its voters: ${names.join(', ')}`,
+  slowDisk: (ms: number): string => `slow disk: ${ms} ms`,
+  diskLies: 'unreliable fsync',
   /** A candidate's votes in one half of a joint configuration. */
   half: {
     old: (granted: number, voters: number): string => `old ${granted} of ${voters}`,
@@ -44,7 +50,9 @@ export const cluster = {
     member: Membership | null;
     picked: boolean;
     isOld?: boolean;
+    intervention?: Intervention;
   }): string[] => [
+    ...(notes.intervention ? [INTERVENTIONS[notes.intervention]] : []),
     ...(notes.isOld ? ['old leader'] : []),
     ...(notes.picked ? ['picked for one side of a partition'] : []),
     ...(notes.member && notes.member !== 'outsider' ? [MEMBERS[notes.member]] : []),
@@ -56,6 +64,15 @@ export const cluster = {
   clientsNotShown: (count: number): string => `${count} ${count === 1 ? 'client' : 'clients'} not shown`,
   clientLabel: (name: string, server: number | null, request: string): string =>
     `Client ${name}${server === null ? '' : ` at S${server}`}: ${request}`,
+  operator: 'operator',
+  change: {
+    addLearner: (server: number): string => `add S${server} as learner`,
+    addVoter: (server: number): string => `add S${server} as voter`,
+    demote: (server: number): string => `demote S${server}`,
+    remove: (server: number): string => `remove S${server}`,
+    voters: (names: string[]): string => `change to ${names.join(', ')}`,
+  },
+  refused: (reason: string): string => (REFUSALS[reason] ? `refused: ${REFUSALS[reason]}` : 'refused'),
   answer: {
     ok: 'OK',
     fail: 'failed',
@@ -70,6 +87,16 @@ export const cluster = {
     commits: (index: number): string => `counted for #${index}`,
     both: 'in both',
   },
+};
+
+const INTERVENTIONS = { wiped: 'disk wiped', forced: 'stopped for a forced recovery' };
+
+/** The usual reasons to refuse a membership change. */
+const REFUSALS: Record<string, string> = {
+  noLeader: 'no leader',
+  notLeader: 'not the leader',
+  changePending: 'change pending',
+  notCaughtUp: 'not caught up',
 };
 
 const MEMBERS = {

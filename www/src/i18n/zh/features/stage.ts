@@ -26,6 +26,10 @@ export const cluster: typeof english = {
   leaving: '正在移除',
   removed: '已移除',
   behind: (entries) => `落后 ${entries} 条`,
+  stopped: { wiped: '已清空', forced: '强制恢复' },
+  ownVoters: (names) => `投票成员：${names.join('、')}`,
+  slowDisk: (ms) => `慢盘 ${ms} ms`,
+  diskLies: 'fsync 不可靠',
   half: {
     old: (granted, voters) => `旧配置 ${granted}/${voters} 票`,
     new: (granted, voters) => `新配置 ${granted}/${voters} 票`,
@@ -34,7 +38,8 @@ export const cluster: typeof english = {
   stateOf: (servers, values) => `${servers ?? '所有节点'}：${values}`,
   writingSnapshot: (percent) => `写快照 ${percent}%`,
   receivingSnapshot: (percent) => `接收快照 ${percent}%`,
-  serverNotes: ({ elected, commits, member, picked, isOld }) => [
+  serverNotes: ({ elected, commits, member, picked, isOld, intervention }) => [
+    ...(intervention ? [INTERVENTIONS[intervention]] : []),
     ...(isOld ? ['旧 Leader'] : []),
     ...(picked ? ['已选入分区的一侧'] : []),
     ...(member && member !== 'outsider' ? [MEMBERS[member]] : []),
@@ -45,6 +50,15 @@ export const cluster: typeof english = {
   cardAt: (client, server) => `${client} 访问 ${server}`,
   clientsNotShown: (count) => `${count} 个客户端未显示`,
   clientLabel: (name, server, request) => `客户端 ${name}${server === null ? '' : `，访问 S${server}`}：${request}`,
+  operator: '运维',
+  change: {
+    addLearner: (server) => `添加 Learner S${server}`,
+    addVoter: (server) => `添加投票成员 S${server}`,
+    demote: (server) => `把 S${server} 降为 Learner`,
+    remove: (server) => `移除 S${server}`,
+    voters: (names) => `变更为 ${names.join('、')}`,
+  },
+  refused: (reason) => (REFUSALS[reason] ? `被拒绝：${REFUSALS[reason]}` : '被拒绝'),
   answer: {
     ok: '成功',
     fail: '失败',
@@ -59,6 +73,15 @@ export const cluster: typeof english = {
     commits: (index: number): string => `#${index} 的多数派`,
     both: '两者的交集',
   },
+};
+
+const INTERVENTIONS = { wiped: '磁盘已清空', forced: '已停机并强制恢复' };
+
+const REFUSALS: Record<string, string> = {
+  noLeader: '没有 Leader',
+  notLeader: '不是 Leader',
+  changePending: '上次变更未完成',
+  notCaughtUp: '日志未追上',
 };
 
 const MEMBERS = {

@@ -77,7 +77,7 @@ export function readStoryLogs(run: Run, story: Story | null, now: StepContext): 
     addEntries(columns, state, context);
     for (const server of servers) {
       const status = membership.servers[server.id - 1] as MemberStatus;
-      roles.add(describeLogRow(server, { ...status, isOld: isOldLeader(server, frame) }, t));
+      roles.add(describeLogRow(server, { ...status, isOld: isOldLeader(server, frame, status.peers) }, t));
       const at = markedIndexes({ ...server, progress: progressOf(frame, server.id) });
       const indexes = marks.flatMap((mark) => at[mark] || []);
       for (const index of indexes) {

@@ -91,7 +91,14 @@ function clientLabel(client: ClientFact, highlighted: boolean, context: LabelCon
     importance: highlighted || stale ? IMPORTANCE.highlighted : IMPORTANCE.client,
     content: texts.join(),
     prefers: context.isOutsideRing,
-    ...cardSpots(server, name, texts, clientTexts(client, MAX_LENGTH, context), font, context),
+    ...cardSpots(
+      server,
+      client.refused ? name : cardName(name, t.figure.client),
+      texts,
+      clientTexts(client, MAX_LENGTH, context),
+      font,
+      context,
+    ),
     line: ([{ x, y }]) =>
       target ? svg`<line class="client-line ${state}" x1=${x} y1=${y} x2=${target.x} y2=${target.y}></line>` : svg``,
   };
@@ -112,7 +119,7 @@ export function clientTexts(
   const { key, value, outcome } = client.operation;
   const short = abbreviatedClient(client, abbreviate, length);
   return [
-    requestText(short.operation, t.isLabel(key, value), Infinity),
+    client.refused?.request ?? requestText(short.operation, t.isLabel(key, value), Infinity),
     outcome ? answerText(short, t, Infinity) : `→ ${t.figure.waiting}`,
   ];
 }
@@ -133,7 +140,7 @@ function standsAt(card: Box, server: Point, lead: number, { places, walls }: Geo
  */
 function cardSpots(
   server: number | null,
-  name: string,
+  heading: string,
   whole: ClientTexts,
   short: ClientTexts,
   font: number,
@@ -178,7 +185,6 @@ function cardSpots(
       for (const { x, y } of gridOf(geometry, { width, height }, at, `${server} ${test}`, tests[test]))
         yield [{ x, y, width, height, lines }];
   }
-  const heading = cardName(name, t.figure.client);
   const withServer = (...forms: ClientTexts[]) =>
     [...new Map(forms.map((texts) => [texts.join(), texts])).values()].flatMap((texts) =>
       cardsOf(server ? t.cluster.cardAt(heading, t.serverName(server)) : heading, texts, true),

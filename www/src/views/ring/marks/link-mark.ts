@@ -24,6 +24,8 @@ const ZIGZAG = 'M-8 3L-4 -4L0 3L4 -4L8 3';
 /** On a stage that is narrower or has more servers than this, only a selected or highlighted link shows its latency and loss. */
 const TIGHT_WIDTH = 420;
 const TIGHT_SERVERS = 7;
+/** In a figure, which no reader need tap, up to this many directions show them on any stage. */
+const FEW_DIRECTIONS = 4;
 const FAULTS = ['cut', 'held', 'flapping', 'slow', 'lossy'] as const;
 
 export interface LinksState {
@@ -35,7 +37,11 @@ export interface LinksState {
   style: RingStyle;
 }
 
-function directionState({ frame, links }: LinksState, from: number, to: number): WayState {
+export function directionState(
+  { frame, links }: Pick<LinksState, 'frame' | 'links'>,
+  from: number,
+  to: number,
+): WayState {
   const link = frame.link(from, to);
   const { usual } = links;
   const quality = qualityOf(links, from, to);
@@ -103,7 +109,8 @@ export function linkLabels(state: LinksState, context: LabelContext): DrawnLabel
   const { geometry, t, measure } = context;
   const { links } = state;
   const ids = links.special.size > 0 ? [...geometry.places.keys()] : [];
-  const isTight = geometry.width < TIGHT_WIDTH || ids.length > TIGHT_SERVERS;
+  const areFew = state.style.matchesPoster && links.special.size <= FEW_DIRECTIONS;
+  const isTight = !areFew && (geometry.width < TIGHT_WIDTH || ids.length > TIGHT_SERVERS);
   const differs = (from: number, to: number) => isSpecial(qualityOf(links, from, to), links.usual);
   const labelsOf = (a: number, b: number): DrawnLabel[] => {
     const { selected, highlighted, isAlike, ways, isWalled } = describeLink(a, b, state, geometry);

@@ -60,10 +60,11 @@ function supersedes({ operation: write }: ClientFact, { operation: read, stale }
 /** Its entry already shows where it went. */
 const isDoneWrite = ({ operation: { kind, outcome } }: ClientFact): boolean => kind !== 'get' && outcome === 'ok';
 
-export const requestOf = ({ operation }: ClientFact, t: CoreStrings): string =>
-  operation.kind === 'put' && t.isLabel(operation.key, operation.value)
+export const requestOf = ({ operation, refused }: ClientFact, t: CoreStrings): string =>
+  refused?.request ??
+  (operation.kind === 'put' && t.isLabel(operation.key, operation.value)
     ? `append ${operation.key}`
-    : requestText(operation, false, Infinity);
+    : requestText(operation, false, Infinity));
 
 export const wholeValueOf = ({ operation }: ClientFact): string => valueText(operation.value, Infinity);
 

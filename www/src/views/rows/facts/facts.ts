@@ -25,6 +25,7 @@ import type { Story } from '../../../scenario/presentation/story.js';
 import { markersOf } from '../../../store/queries/marker-feed.js';
 import { QuorumFinder } from '../../../store/queries/quorum-finder.js';
 import { findPartitionGroups, snapshotProgress, snapshotsWritten } from '../../../ui/cluster/facts.js';
+import { withRefusedChange } from '../../../ui/cluster/refused-change.js';
 import { describeServer, type ServerDescription } from '../../../ui/describe-server.js';
 import { progressOf } from '../../../ui/logs/read.js';
 import type { SnapshotState } from '../../../ui/logs/snapshots.js';
@@ -87,6 +88,8 @@ export interface Facts {
   faults: (Link & { text: string })[];
   /** The configuration of the newest log. */
   configuration: Configuration;
+  /** The servers that a forced recovery left out. */
+  leftOut: readonly number[];
   needsMajority: boolean;
   /** The rule `electionRestriction` is on, so voters compare logs. */
   comparesLogs: boolean;
@@ -100,6 +103,7 @@ export interface Facts {
 
 /** Without `at`, it reads the run's current step. */
 export function readFacts({ run, story, highlight, t, moves }: RowsScene, at?: number): Facts {
+  const markers = markersOf(run);
   const state = at === undefined ? run : run.at(at);
   const frame = state.frame();
   const { step } = frame.header;
@@ -117,7 +121,7 @@ export function readFacts({ run, story, highlight, t, moves }: RowsScene, at?: n
       ...server,
       look: appearance(server),
       isOut: appearance(server) === 'crashed' || (appearance(server) === 'follower' && status.exit === 'removed'),
-      description: describe(server, status, isOldLeader(server, frame), t),
+      description: describe(server, status, isOldLeader(server, frame, status.peers), t),
       configuration: status.configuration,
       votes: votesOf(state, server),
       electorate: status.configuration,
@@ -136,10 +140,13 @@ export function readFacts({ run, story, highlight, t, moves }: RowsScene, at?: n
   const allNames = unique(operations.map(({ client }) => client));
   const named = allNames.filter((name) => hasClient(highlight, name));
   const showsAll = moves || !hides(highlight, 'clients');
-  const clients = latestRequests(state, operations, state.violations(), named).filter(
-    ({ stale, operation }) => showsAll || stale || named.includes(operation.client),
-  );
-  const clientNames = showsAll ? allNames : clients.map(({ operation }) => operation.client);
+  const clients = withRefusedChange(
+    latestRequests(state, operations, state.violations(), named),
+    markers,
+    state,
+    t,
+  ).filter(({ stale, operation }) => showsAll || stale || named.includes(operation.client));
+  const clientNames = unique([...(showsAll ? allNames : []), ...clients.map(({ operation }) => operation.client)]);
   const facts: Facts = {
     step,
     highlight,
@@ -148,6 +155,7 @@ export function readFacts({ run, story, highlight, t, moves }: RowsScene, at?: n
     cuts: links.flatMap(({ from, to }) => (frame.cut(from, to) ? { from, to, isBoth: frame.cut(to, from) } : [])),
     faults: faultsOf(run, state, links, t),
     configuration: membership.latest,
+    leftOut: membership.leftOut,
     needsMajority: hasMajorityRule(state),
     comparesLogs: isRuleOn(state, 'electionRestriction'),
     clients,

@@ -7,10 +7,15 @@ import { findSnapshotState, type SnapshotState } from '../../../ui/logs/snapshot
 const found = new WeakMap<Run, Map<string, SnapshotState | null>>();
 
 /** The snapshot that a server has at `step`. Finding it takes a search through the run, so the result is kept. */
-export function snapshotOf(run: Run, { id, lastIncludedIndex }: FrameServer, step: number): SnapshotState | null {
+export function snapshotOf(
+  run: Run,
+  { id, lastIncludedIndex, status }: FrameServer,
+  step: number,
+): SnapshotState | null {
   const known = found.get(run) ?? new Map<string, SnapshotState | null>();
   found.set(run, known);
-  const key = `${run.frame().header.branch} ${id} ${lastIncludedIndex}`;
+  // The values of a forced snapshot may be unknown until its server has started.
+  const key = `${run.frame().header.branch} ${id} ${lastIncludedIndex} ${status}`;
   if (!known.has(key)) known.set(key, findSnapshotState(run, id, lastIncludedIndex, step));
   return known.get(key) ?? null;
 }

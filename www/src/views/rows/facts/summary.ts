@@ -50,8 +50,8 @@ function snapshotTexts({ servers }: Facts, t: CoreStrings): string[] {
 const namesOf = (servers: ServerFacts[], t: CoreStrings): string =>
   servers.map(({ id }) => t.serverName(id)).join(wordsOf(t).comma);
 
-/** The quorum of the newest log, and that of each leader or candidate which counts other voters. */
-function quorumTexts({ servers, configuration, needsMajority }: Facts, t: CoreStrings): string[] {
+/** The quorum of the newest log, and that of each leader or candidate which counts other voters. After a forced recovery, any server may. */
+function quorumTexts({ servers, configuration, needsMajority, leftOut }: Facts, t: CoreStrings): string[] {
   const textOf = (own: Facts['configuration'], owners: string | null = null) => {
     const sets = countVoters(own, () => true, needsMajority);
     return wordsOf(t).needs(
@@ -59,7 +59,10 @@ function quorumTexts({ servers, configuration, needsMajority }: Facts, t: CoreSt
       sets.map(({ need, voters }) => [need, listOf(voters, t)]),
     );
   };
-  const groups = groupsOf(servers.filter(leadsOrCampaigns), (one) => textOf(one.configuration));
+  const isRival = ({ id, look }: ServerFacts) => leftOut.includes(id) && look !== 'crashed';
+  const isRecovered = ({ id, configuration: own }: ServerFacts) => !leftOut.includes(id) && own.voters.includes(id);
+  const counting = servers.filter(servers.some(isRival) ? (one) => isRival(one) || isRecovered(one) : leadsOrCampaigns);
+  const groups = groupsOf(counting, (one) => textOf(one.configuration));
   if (groups.every(([one]) => textOf(one.configuration) === textOf(configuration))) return [textOf(configuration)];
   return groups.map((group) => textOf(group[0].configuration, namesOf(group, t)));
 }
