@@ -2,7 +2,7 @@
 
 import type { Language } from '../../src/i18n/index.js';
 import { scrollWithinDocument } from '../../src/util/scroll.js';
-import { WORDS } from './words.js';
+import { WORDS } from './strings.js';
 
 export const language: Language = document.documentElement.lang.startsWith('zh') ? 'zh' : 'en';
 export const t = WORDS[language];

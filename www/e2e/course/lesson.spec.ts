@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { readCurriculum } from '../../../tools/scripts/site/course.mjs';
 import { readLesson } from '../../../tools/scripts/site/lesson-files.mjs';
 import { learnPath } from '../../../tools/scripts/site/page.mjs';
-import { WORDS } from '../../app/lesson/words.js';
+import { WORDS } from '../../app/lesson/strings.js';
 import type { Scenario } from '../../src/analysis/index.js';
 import type { Language } from '../../src/i18n/index.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';

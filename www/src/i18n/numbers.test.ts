@@ -1,9 +1,11 @@
 // Numbers are written as `Intl` writes them.
 
 import { expect, test } from 'vitest';
-import { metrics as en } from './en/features/metrics.js';
+import { stringsOf } from '../sandbox/lab/metrics/strings.js';
 import { decimal, tenths } from './numbers.js';
-import { metrics as zh } from './zh/features/metrics.js';
+
+const en = stringsOf({ tag: 'en' });
+const zh = stringsOf({ tag: 'zh' });
 
 const FIVES = Array.from({ length: 200 }, (_, i) => [i * 37 + 0.05, i * 37 + 0.0005]).flat();
 const NUMBERS = [

@@ -22,7 +22,7 @@ import { readLogs } from '../ui/logs/read.js';
 import { firstConflicts } from '../views/logs/log-conflicts.js';
 import { voterFacts } from '../views/ring/voters/facts.js';
 import { voterGroups } from '../views/ring/voters/room.js';
-import { WORDS } from '../views/ring/voters/words.js';
+import { WORDS } from '../views/ring/voters/strings.js';
 import type { Capsule } from '../views/rows/layout/capsules.js';
 import { layOutStep } from '../views/rows/layout/step.js';
 import { paintMotion } from '../views/rows/paint/motion.js';

@@ -12,7 +12,7 @@ const load = async (/** @type {string} */ path) =>
   (await runnerImport(at('www/src', path), { logLevel: 'error' })).module;
 
 export async function rulesReference() {
-  const [{ en }, { chaos }, { isSafetyRule }] = await Promise.all(
+  const [{ en }, { lab }, { isSafetyRule }] = await Promise.all(
     ['i18n/en/index.ts', 'i18n/en/features/lab.ts', 'analysis/cluster/rules.ts'].map(load),
   );
   const rules = await engineRules();
@@ -37,7 +37,7 @@ export async function rulesReference() {
   const propertyTable = (/** @type {string} */ file) =>
     table(
       ['Id', 'Name', 'Statement'],
-      properties(file).map(({ id, statement }) => [id, chaos.property[id], inline(statement)]),
+      properties(file).map(({ id, statement }) => [id, lab.property[id], inline(statement)]),
     );
   return [
     '## Safety rules',

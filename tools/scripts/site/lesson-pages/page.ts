@@ -3,7 +3,7 @@
 import { challengeHash } from '../../../../www/app/challenges/address.js';
 import { sandboxHash } from '../../../../www/app/lesson/address.js';
 import { showFor } from '../../../../www/app/lesson/figure.js';
-import { type LessonWords, WORDS } from '../../../../www/app/lesson/words.js';
+import { type LessonWords, WORDS } from '../../../../www/app/lesson/strings.js';
 import type { RuleName, Scenario, Words } from '../../../../www/src/analysis/index.js';
 import { en } from '../../../../www/src/i18n/en/index.js';
 import type { Language } from '../../../../www/src/i18n/index.js';

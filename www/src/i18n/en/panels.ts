@@ -3,13 +3,10 @@ import type { Fact } from '../../analysis/index.js';
 import { englishAction, englishFact } from '../../engine/wording/events.js';
 import { stepIntoKey, stepOutKey } from '../../util/debugger-keys.js';
 import { diagnosis } from './diagnosis.js';
-import { branches } from './features/branches.js';
 import { breakpoints } from './features/breakpoints.js';
 import { diagram } from './features/diagram.js';
-import { shortcuts } from './features/help.js';
 import { history } from './features/history.js';
-import { chaos, explorer, lab } from './features/lab.js';
-import { metrics } from './features/metrics.js';
+import { explorer, lab } from './features/lab.js';
 import { share } from './features/share.js';
 import { violations } from './features/violations.js';
 import { findingInEnglish } from './findings.js';
@@ -141,17 +138,17 @@ export const panelWords = {
   fact: (fact: Fact): string => englishFact(fact),
   violations,
 
-  shortcuts,
   diagram,
   history,
-  metrics,
   lab,
-  chaos,
   diagnosis,
   /** An action of any run. `happened` is for the current one. */
   action: englishAction,
   explorer,
-  branches,
+  deletion: {
+    undo: 'Undo',
+    undoHint: 'Undo the last deletion (Ctrl+Z)',
+  },
   breakpoints,
   share,
 };

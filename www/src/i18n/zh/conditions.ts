@@ -1,5 +1,5 @@
 import type { Condition } from '../../engine.js';
-import { chaos } from './features/lab.js';
+import { lab } from './features/lab.js';
 
 /** The condition of an assertion or a breakpoint, in Chinese. */
 export function chineseCondition(condition: Condition): string {
@@ -54,7 +54,7 @@ const CONDITIONS: Conditions = {
   metric: ({ name, server, atLeast, atMost }) =>
     `指标 ${name}${server === undefined ? '' : `（S${server}）`}${atLeast === undefined ? '' : `，至少 ${atLeast}`}${atMost === undefined ? '' : `，至多 ${atMost}`}`,
   converged: () => '所有运行中的节点一致，且全部已提交',
-  history: ({ level, holds = true }) => `客户端历史${holds ? '满足' : '不满足'}${chaos.property[level] ?? level}`,
+  history: ({ level, holds = true }) => `客户端历史${holds ? '满足' : '不满足'}${lab.property[level] ?? level}`,
   not: ({ condition }) => negated(condition),
   // A step that only waits has an empty list of conditions.
   all: ({ conditions }) => (conditions.length === 0 ? '总是成立' : conditions.map(chineseCondition).join('；并且')),

@@ -8,6 +8,10 @@ import { CHAPTERS, titlesIn } from '../../../app/experiments.js';
 import { zh as site } from '../../../app/zh.js';
 import { scanFolder } from '../../../testing/scan.js';
 import { INVARIANTS, METRIC_UNITS } from '../../engine/catalog/names.js';
+import { stringsOf as branchStrings } from '../../sandbox/lab/branches/strings.js';
+import { stringsOf as chaosStrings } from '../../sandbox/lab/chaos/strings.js';
+import { stringsOf as metricsStrings } from '../../sandbox/lab/metrics/strings.js';
+import { stringsOf as helpStrings } from '../../shell/help/strings.js';
 import { contrast as contrastEn } from '../en/contrast.js';
 import { author as authorEn } from '../en/features/author.js';
 import { en as common } from '../en/index.js';
@@ -24,7 +28,16 @@ const whole = (
   panels: typeof panelsEn,
   author: typeof authorEn,
   contrast: typeof contrastEn,
-) => ({ ...first, ...panels, author, contrast });
+) => ({
+  ...first,
+  ...panels,
+  author,
+  contrast,
+  shortcuts: helpStrings(first),
+  metrics: metricsStrings(first),
+  branches: branchStrings(first),
+  chaos: chaosStrings(first),
+});
 const en = whole(common, panelsEn, authorEn, contrastEn);
 const zh = whole(commonZh, panelsZh, authorZh, contrastZh);
 

@@ -5,13 +5,10 @@ import type { PanelWords } from '../index.js';
 import { chineseAction } from './actions.js';
 import { diagnosis } from './diagnosis.js';
 import { chineseFact } from './facts.js';
-import { branches } from './features/branches.js';
 import { breakpoints } from './features/breakpoints.js';
 import { diagram } from './features/diagram.js';
-import { shortcuts } from './features/help.js';
 import { history } from './features/history.js';
-import { chaos, explorer, lab } from './features/lab.js';
-import { metrics } from './features/metrics.js';
+import { explorer, lab } from './features/lab.js';
 import { share } from './features/share.js';
 import { violations } from './features/violations.js';
 import { findingInChinese } from './findings.js';
@@ -134,16 +131,16 @@ export const panelWords: PanelWords = {
   fact: (fact: Fact): string => chineseFact(fact),
   violations,
 
-  shortcuts,
   diagram,
   history,
-  metrics,
   lab,
-  chaos,
   diagnosis,
   action: chineseAction,
   explorer,
-  branches,
+  deletion: {
+    undo: '撤销',
+    undoHint: '撤销最近一次删除（Ctrl+Z）',
+  },
   breakpoints,
   share,
 };

@@ -4,7 +4,7 @@ import { isStale } from '../../analysis/clients/stale-reads.js';
 import type { LogEntryView, OperationView } from '../../analysis/index.js';
 import type { ContrastCluster } from '../../engine/contrast.js';
 import type { Cluster } from '../../engine.js';
-import { type ComparisonWords, WORDS } from './comparison-words.js';
+import { type ComparisonWords, WORDS } from './comparison-strings.js';
 import type { Bilingual, Fact } from './lesson.js';
 
 type Measure = (run: Cluster, fact: Fact, t: ComparisonWords) => string;

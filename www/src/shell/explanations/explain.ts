@@ -12,7 +12,7 @@ import { type IndexPointer, LETTER, type Overwritten } from '../../scenario/pres
 import { describeWindow } from '../../ui/logs/labels.js';
 import { languageIn } from '../../util/language.js';
 import { shorten } from '../../util/shorten.js';
-import { WORDS, type Words } from './words.js';
+import { WORDS, type Words } from './strings.js';
 
 export interface Explanation {
   heading: string;

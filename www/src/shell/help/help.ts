@@ -3,6 +3,7 @@ import { adopt } from '../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../ui/view.js';
 import { isComposing } from '../../util/key-event.js';
 import css from './help.css?inline';
+import { stringsOf } from './strings.js';
 
 export interface HelpState {
   open: boolean;
@@ -24,21 +25,22 @@ export class HelpView extends PanelView {
 
   update({ open, hasChangeKeys }: HelpState): void {
     const { t, id } = this;
+    const words = stringsOf(t);
     render(
       html`
         <dialog class="sheet-room" popover tabindex="-1" aria-modal="true" aria-labelledby="${id}-help" @toggle=${this.#onToggle} @keydown=${this.#onKey} @click=${this.#onClick}>
           <div class="sheet">
-            <h2 id="${id}-help">${t.shortcuts.title}</h2>
+            <h2 id="${id}-help">${words.title}</h2>
             <div class="all-keys" tabindex="0" role="region" aria-labelledby="${id}-help">
-              ${t.shortcuts.groups.map(
+              ${words.groups.map(
                 ({ title, keys }) => html`<div class="key-group">
                   <h3>${title}</h3>
                   <dl>${keys.filter(([names]) => hasChangeKeys || names !== CHANGE_KEYS).map(([names, effect]) => html`<div><dt>${names.split(' ').map((key) => html`<kbd>${key}</kbd> `)}</dt><dd>${effect}</dd></div>`)}</dl>
                 </div>`,
               )}
             </div>
-            <p class="how-to-debug">${t.shortcuts.debugging}</p>
-            <p class="quiet">${t.shortcuts.hint}</p>
+            <p class="how-to-debug">${words.debugging}</p>
+            <p class="quiet">${words.hint}</p>
             <div class="buttons">
               <button type="button" class="take-tour" data-do="takeTour" @click=${this.#takeTour}>${t.tour.again}</button>
               <button type="button" class="primary" autofocus @click=${this.#close}>${t.close}</button>

@@ -5,7 +5,7 @@ import { shortcutKey } from '../../util/shortcut-key.js';
 /** Names the last deletion and offers Undo. Its styles are in `deletion.css`. */
 export function deletion(
   text: string,
-  { undo, undoHint }: PanelStrings['branches'],
+  { undo, undoHint }: PanelStrings['deletion'],
   restore: () => void,
 ): TemplateResult {
   return html`<p class="deleted" role="status">${text}

@@ -10,7 +10,7 @@ import { hasMajority } from './facts/partition.js';
 import { appliedValue } from './facts/state.js';
 import { summaryOf } from './facts/summary.js';
 import type { StepLayout } from './layout/step.js';
-import { listOf, wordsOf } from './words.js';
+import { listOf, wordsOf } from './strings.js';
 
 /** The arrow keys reach the entries before these. */
 const MAX_ENTRIES = 12;

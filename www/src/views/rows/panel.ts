@@ -20,7 +20,7 @@ import { paintMotion, paintTimer } from './paint/motion.js';
 import { type PaintedStep, paintStep } from './paint/step.js';
 import { type Place, placeAfterKey, placeAt } from './places.js';
 import css from './rows.css?inline';
-import { inTypedOrder, wordsOf } from './words.js';
+import { inTypedOrder, wordsOf } from './strings.js';
 
 export function mount(context: PanelContext<CoreStrings>): RunPanel {
   const { frame, figure, dispose } = new RowsPanel(context);

@@ -6,8 +6,8 @@ import type { CoreStrings } from '../../i18n/index.js';
 import { namesIn } from '../../i18n/named.js';
 import { type GivenLogs, isGivenEntry, isInventedCommit } from '../../scenario/given-logs.js';
 import { entryText, outcomeText, requestText } from '../../ui/request-text.js';
+import { wordsOf } from './strings.js';
 import type { ClientItem, Link, Message, Server } from './trace.js';
-import { wordsOf } from './words.js';
 
 /** Of an AppendEntries with more entries, the label counts the rest. */
 const MAX_ENTRIES = 8;

@@ -16,7 +16,7 @@ import {
   type Row,
   type Sequence,
 } from './sequence.js';
-import { wordsOf } from './words.js';
+import { wordsOf } from './strings.js';
 
 /** A strip of the diagram. The y of its marks counts from its own top. */
 export interface Strip {

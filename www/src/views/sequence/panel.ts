@@ -11,8 +11,8 @@ import { layOut, type Strip } from './layout.js';
 import { sequenceOf, traceOf } from './rows.js';
 import css from './sequence.css?inline';
 import { describeRows, excerpt, MAX_ROWS, type Row, type Sequence } from './sequence.js';
+import { wordsOf } from './strings.js';
 import type { Trace } from './trace.js';
-import { wordsOf } from './words.js';
 
 /** A long story is read this many steps at a time, ahead of the present. */
 const STEPS_AHEAD = 2_000;

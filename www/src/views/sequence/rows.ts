@@ -9,8 +9,8 @@ import { addMessage, addNote, withoutRepeats } from './grouping.js';
 import { isNamed, pointedAt, shownMessages } from './heartbeats.js';
 import { argumentsOf, changeText, clientText, networkText, stateText } from './labels.js';
 import type { Arrow, MessageRow, Row, Sequence } from './sequence.js';
+import { wordsOf } from './strings.js';
 import { type ClientItem, type Item, type Message, Trace } from './trace.js';
-import { wordsOf } from './words.js';
 
 export interface Context {
   run: Run;

@@ -3,7 +3,7 @@
 import type { Appearance } from '../../analysis/index.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import type { Position } from '../../scenario/presentation/story.js';
-import { wordsOf } from './words.js';
+import { wordsOf } from './strings.js';
 
 /** A server's id, or a client's name. */
 export type Actor = number | string;

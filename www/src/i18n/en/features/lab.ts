@@ -1,4 +1,3 @@
-import type { Style } from '../../../analysis/index.js';
 import type { Bound } from '../../../analysis/lab/explorer.js';
 import { decimal } from '../../numbers.js';
 
@@ -25,94 +24,6 @@ export const lab = {
   statement: (_id: string, english: string): string => english,
   /** Why a trial failed that has no diagnosis. */
   problem: (text: string, _property: string): string => text,
-};
-
-/** Strings of the chaos panel. */
-export const chaos = {
-  empty: 'Test Raft with random faults',
-  intro:
-    'Each seed generates a cluster, its clients and a mix of faults. The faults are then repaired, except that a minority may stay unreachable, and the cluster must recover. Switch a rule off to see what it protects against. You can shrink a failure to the faults that it needs, and replay it.',
-  style: 'Fault profile',
-  first: 'First seed',
-  count: 'Number of seeds',
-  styles: {
-    swarm: 'Random mix',
-    full: 'All faults',
-    calm: 'Few faults',
-    'leader-crashes': 'Leader crashes',
-    'power-loss': 'Power loss',
-    'late-messages': 'Late messages',
-    'late-snapshots': 'Late snapshots',
-    reconfiguration: 'Membership changes',
-    reads: 'Reads',
-    schemes: 'Targeted faults',
-    all: 'Every profile',
-  } as Record<Style | 'all', string>,
-  styleHint: {
-    swarm: 'Swarm testing: each kind of fault is enabled in about half of the seeds, at a random rate.',
-    full: 'Every kind of fault at once.',
-    calm: 'A few simple faults, under which the health properties must hold.',
-    'leader-crashes': 'Leaders crash right after appending an entry (§5.4.2).',
-    'power-loss': 'Power loss and slow disks during elections.',
-    'late-messages': 'Old messages are delivered again, late.',
-    'late-snapshots': 'Snapshots are sent to servers that are not behind (§7).',
-    reconfiguration: 'The membership changes while leaders change (dissertation §4.1).',
-    reads: 'Clients read while leaders are partitioned (dissertation §6.4).',
-    schemes:
-      'Faults wait for a critical state, such as a leader that has committed an entry but not yet told its followers.',
-    all: 'Each seed runs once with each profile.',
-  } as Record<Style | 'all', string>,
-  running: 'Running trials',
-  progress: (done: number, total: number): string => `${number(done)} of ${counted(total, 'trial')}`,
-  pace: (perSecond: string): string => `${perSecond} per second`,
-  failures: (failed: number): string => counted(failed, 'failure'),
-  ended: (done: number): string => `${counted(done, 'trial')} completed.`,
-  cancelled: (done: number, total: number): string => `Cancelled after ${number(done)} of ${counted(total, 'trial')}.`,
-  allHeld: 'No safety violation was found.',
-  faults: (count: number): string => `${counted(count, 'fault')} injected`,
-  fault: {
-    drop: 'Message loss',
-    duplicate: 'Duplicate messages',
-    reorder: 'Reordered messages',
-    delay: 'Delayed messages',
-    oneWayCut: 'One-way link failures',
-    partition: 'Partitions',
-    crash: 'Crashes',
-    lostWrite: 'Lost writes',
-    lostFsync: 'Unreliable fsync',
-    pause: 'Paused servers',
-    clockJump: 'Clock jumps',
-    clockRate: 'Clock drift',
-    membership: 'Membership changes',
-    transfer: 'Leadership transfers',
-  } as Record<string, string>,
-  guided: 'Coverage-guided',
-  guidedHint:
-    'Half of the faults are picked from several candidates to reach new states. Each seed covers more, but takes several times as long.',
-  wasGuided: 'Faults were chosen by coverage.',
-  faultRates: {
-    title: 'Fault rates',
-    allBySeed: 'all random',
-    hint: 'Leave a rate to the seed, turn the fault off, or set a fixed rate. Minutes are simulated time. Recoverable faults are repaired at the same rate.',
-    bySeed: 'random',
-    never: 'never',
-    perMinute: (rate: number): string => `${number(rate)} per minute`,
-    permille: (rate: number): string => `${number(rate / 10)}% of messages`,
-    said: (rates: (readonly [name: string, rate: string])[]): string =>
-      rates.map(([name, rate]) => `${name}: ${rate}`).join('; '),
-    sweptWith: (rates: string): string => `Fixed rates: ${rates}.`,
-    reset: 'Reset rates',
-  },
-  table: 'Findings',
-  servers: 'Servers',
-  anyServers: 'Any',
-  column: {
-    seed: 'Seed',
-    style: 'Profile',
-    broken: 'Result',
-    servers: 'Servers',
-  },
-  rows: (shown: number, all: number): string => `Showing the first ${number(shown)} of ${number(all)}.`,
   property: {
     L1: 'Exactly one leader',
     L2: 'Acknowledged writes reach every server',
@@ -137,22 +48,7 @@ export const chaos = {
     'writes-follow-reads': 'Writes follow reads',
     audit: 'State matches the committed log',
   } as Record<string, string>,
-  shrink: 'Shrink',
-  shrinkLabel: (seed: number): string => `Shrink seed ${seed}`,
-  shrinkChosen: 'Shrink to the faults that it needs',
-  show: 'Show',
-  showLabel: (seed: number): string => `Show seed ${seed}`,
-  found: (seed: number): string => `Seed ${seed}`,
-  shrinking: (runs: number, actions: number, before: number): string =>
-    `${counted(runs, 'attempt')}, ${number(actions)} of ${counted(before, 'action')} left`,
-  shrunk: (actions: number, before: number, runs: number): string =>
-    `Shrinking removed ${number(before - actions)} of ${counted(before, 'random action')} in ${counted(runs, 'attempt')}.`,
-  cluster: (servers: number, seed: number | null): string =>
-    `${counted(servers, 'server')}${seed === null ? '' : `, seed ${seed}`}.`,
-  saysStarted: (total: number): string => `Started ${counted(total, 'trial')}.`,
-  saysFailure: (seed: number, what: string): string => `First finding: seed ${seed}, ${what}.`,
   saysCancelled: 'Cancelled.',
-  saysShrunk: 'Shrinking is done.',
 };
 
 /** Strings of the explorer panel. */

@@ -19,6 +19,7 @@ export const cluster = {
   },
   allLinks: (quality: string): string => `All links: ${quality}`,
   wall: 'partition',
+  joinsLater: 'Joins later',
 
   oldLeader: 'Old leader',
   learner: 'Learner',

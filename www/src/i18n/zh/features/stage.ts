@@ -18,6 +18,7 @@ export const cluster: typeof english = {
   },
   allLinks: (quality) => `所有链路：${quality}`,
   wall: '网络分区',
+  joinsLater: '稍后加入',
 
   oldLeader: '旧 Leader',
   learner: 'Learner',

@@ -10,6 +10,7 @@ import { hasModifier, isComposing } from '../../../util/key-event.js';
 import type { AlignedRow } from './align.js';
 import css from './branches.css?inline';
 import { comparison } from './comparison.js';
+import { stringsOf } from './strings.js';
 import { rowAfter, type TreeRow, treeRows } from './tree.js';
 
 /** What is compared of a server. */
@@ -81,7 +82,7 @@ export class BranchesView extends PanelView {
         ${this.#toolbar(state, current)}
         <div class="branch-figure">
           <div class="branch-tree">
-            <ul class="rows" role="tree" aria-label=${this.t.branches.treeLabel}>
+            <ul class="rows" role="tree" aria-label=${stringsOf(this.t).treeLabel}>
               ${repeat(
                 rows,
                 ({ branch }) => branch.id,
@@ -90,7 +91,7 @@ export class BranchesView extends PanelView {
             </ul>
             ${this.#drawing(rows, state)}
           </div>
-          ${rows.length === 1 ? html`<p class="quiet">${this.t.branches.only}</p>` : nothing}
+          ${rows.length === 1 ? html`<p class="quiet">${stringsOf(this.t).only}</p>` : nothing}
           ${
             state.compared
               ? comparison(state.compared, this.t, {
@@ -112,7 +113,7 @@ export class BranchesView extends PanelView {
   }
 
   #toolbar(state: BranchesState, current: BranchView | undefined): TemplateResult {
-    const words = this.t.branches;
+    const words = stringsOf(this.t);
     const others = state.branches.filter((branch) => !branch.current);
     const { a, b } = state.compared ?? {};
     const isFirst = current?.parent === null;
@@ -129,7 +130,7 @@ export class BranchesView extends PanelView {
       </div>
       ${
         state.deleted
-          ? deletion(words.removed(this.t.branchTitle(state.deleted.name), state.deleted.others), words, () =>
+          ? deletion(words.removed(this.t.branchTitle(state.deleted.name), state.deleted.others), this.t.deletion, () =>
               this.emit('restoreBranch'),
             )
           : nothing
@@ -138,7 +139,7 @@ export class BranchesView extends PanelView {
   }
 
   #row({ branch, level, place, count }: TreeRow): TemplateResult {
-    const words = this.t.branches;
+    const words = stringsOf(this.t);
     const { id, name, forkStep, headStep, current } = branch;
     const title = this.t.branchTitle(name);
     return html`

@@ -3,6 +3,7 @@ import type { BranchView, EventView } from '../../../analysis/index.js';
 import type { PanelStrings } from '../../../i18n/index.js';
 import type { AlignedRow } from './align.js';
 import type { Comparison, ServerState, ServersAt } from './branches.js';
+import { stringsOf } from './strings.js';
 
 interface Options {
   /** Whether the servers are compared at the ends, or else after the first difference. */
@@ -19,7 +20,7 @@ export function comparison(
   t: PanelStrings,
   options: Options,
 ): TemplateResult {
-  const words = t.branches;
+  const words = stringsOf(t);
   const nameA = t.branchTitle(a.name);
   const nameB = t.branchTitle(b.name);
   const at = t.ms(found.timeMs);
@@ -48,7 +49,7 @@ export function comparison(
 }
 
 function eventRow(row: AlignedRow, a: BranchView, b: BranchView, t: PanelStrings, { visit }: Options): TemplateResult {
-  const words = t.branches;
+  const words = stringsOf(t);
   const cell = (event: EventView | null, branch: BranchView) =>
     event
       ? html`<button type="button" class="plain" title=${words.goThere(t.branchTitle(branch.name), event.step)} @click=${() => visit(branch.id, event.step)}>
@@ -64,7 +65,7 @@ function eventRow(row: AlignedRow, a: BranchView, b: BranchView, t: PanelStrings
 }
 
 function servers([atA, atB]: readonly [ServersAt, ServersAt], a: string, b: string, t: PanelStrings): TemplateResult {
-  const words = t.branches;
+  const words = stringsOf(t);
   return html`
     <table class="beside">
       <caption class="visually-hidden">${words.serversLabel(a, b)}</caption>
@@ -92,5 +93,5 @@ function serverCell(server: ServerState, t: PanelStrings): TemplateResult {
 }
 
 function facts({ look, term, lastIndex, lastTerm, commitIndex }: ServerState, t: PanelStrings): string {
-  return `${t.role[look]} · ${t.branches.serverFacts(term, lastIndex, lastTerm, commitIndex)}`;
+  return `${t.role[look]} · ${stringsOf(t).serverFacts(term, lastIndex, lastTerm, commitIndex)}`;
 }

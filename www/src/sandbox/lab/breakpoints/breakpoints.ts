@@ -47,7 +47,7 @@ export class BreakpointsView extends PanelView {
             @click=${() => this.emit('runToNext', null)}>${words.runToNext} <kbd>N</kbd></button>
           <button type="button" class="small" data-do="clear-hits" ?disabled=${!breakpoints.some(({ hits }) => hits > 0)} @click=${() => this.emit('breakpoint', { do: 'clearHits' })}>${words.clearHits}</button>
         </div>
-        ${deleted === null ? nothing : deletion(words.removed(deleted), this.t.branches, () => this.#restore(deleted))}
+        ${deleted === null ? nothing : deletion(words.removed(deleted), this.t.deletion, () => this.#restore(deleted))}
         ${breakpoints.length === 0 ? html`<p class="quiet">${words.none}</p>` : nothing}
         <ul class="rows" aria-label=${words.listLabel}>
           ${repeat(

@@ -30,6 +30,7 @@ import css from '../shared/lab.css?inline';
 import { neededFaults, symptomTitle } from './explanation.js';
 import ratesCss from './fault-rates.css?inline';
 import { ratesField, ratesText } from './fault-rates.js';
+import { stringsOf } from './strings.js';
 import { resultCounts, sweepVerdict, trialVerdict } from './verdict.js';
 
 export interface Sweep {
@@ -109,9 +110,9 @@ export class ChaosView extends PanelView {
       html`
         ${this.#form(state)}
         <div class="lab-results">
-        ${state.sweep || state.busy ? nothing : emptyResults(this.t.chaos.empty, this.t.chaos.intro)}
+        ${state.sweep || state.busy ? nothing : emptyResults(stringsOf(this.t).empty, stringsOf(this.t).intro)}
         ${state.problem === null ? nothing : html`<p class="lab-problem" role="alert">${this.t.lab.failed(this.t.error(state.problem))}</p>`}
-        ${state.busy && state.sweep?.status !== 'running' ? html`<div class="lab-progress"><progress aria-label=${this.t.chaos.running}></progress></div>` : nothing}
+        ${state.busy && state.sweep?.status !== 'running' ? html`<div class="lab-progress"><progress aria-label=${stringsOf(this.t).running}></progress></div>` : nothing}
         ${state.sweep ? this.#sweep(state.sweep, state) : nothing}
         </div>
       `,
@@ -139,7 +140,7 @@ export class ChaosView extends PanelView {
 
   #form({ form, rules, refusal, busy }: ChaosState): TemplateResult {
     const { t, id } = this;
-    const words = t.chaos;
+    const words = stringsOf(t);
     const host = { t, id, refusal };
     const change = (patch: Partial<ChaosForm>) => this.emit('chaos', { do: 'form', form: patch });
     return html`<form class="lab-form" novalidate aria-label=${t.panels.chaos}>
@@ -162,7 +163,7 @@ export class ChaosView extends PanelView {
   // ---------------------------------------------------------------- results
 
   #sweep(sweep: Sweep, state: ChaosState): TemplateResult {
-    const words = this.t.chaos;
+    const words = stringsOf(this.t);
     const { status, done, total, failed, perSecond } = sweep;
     const isRunning = status === 'running';
     const fixedRates = ratesText(sweep.faultRates, this.t);
@@ -190,7 +191,7 @@ export class ChaosView extends PanelView {
   }
 
   #faults({ faults }: Sweep): TemplateResult | typeof nothing {
-    const words = this.t.chaos;
+    const words = stringsOf(this.t);
     const all = Object.entries(faults).sort(([, a], [, b]) => b - a);
     if (all.length === 0) return nothing;
     const sum = all.reduce((total, [, count]) => total + count, 0);
@@ -201,7 +202,7 @@ export class ChaosView extends PanelView {
 
   #table({ failures, failed }: Sweep, state: ChaosState): TemplateResult {
     const { t } = this;
-    const words = t.chaos;
+    const words = stringsOf(t);
     const { column } = words;
     const sizes = [...new Set(failures.map(({ servers }) => servers))].sort((a, b) => a - b);
     const fitting = failures.filter(({ servers }) => this.#servers === 0 || servers === this.#servers);
@@ -227,7 +228,7 @@ export class ChaosView extends PanelView {
   }
 
   #row(trial: SweepResult, { chosen, shrunk, shrinking }: ChaosState, isMixed: boolean): TemplateResult {
-    const words = this.t.chaos;
+    const words = stringsOf(this.t);
     const isChosen = chosen !== null && keyOf(chosen) === keyOf(trial);
     const small = shrunk.get(keyOf(trial));
     const isBusy = isChosen && shrinking !== null;
@@ -255,7 +256,7 @@ export class ChaosView extends PanelView {
 
   #found(trial: SweepResult, { shrinking, shrunk }: ChaosState): TemplateResult {
     const { t } = this;
-    const words = t.chaos;
+    const words = stringsOf(t);
     const small = shrunk.get(keyOf(trial));
     const shown = small ?? trial;
     const { diagnosis, problem = '', property = '' } = shown;
@@ -273,7 +274,7 @@ export class ChaosView extends PanelView {
   }
 
   #shrinking(progress: ShrinkProgress | 'starting'): TemplateResult {
-    const words = this.t.chaos;
+    const words = stringsOf(this.t);
     const known = progress === 'starting' ? null : progress;
     return html`<div class="lab-progress">
       <progress aria-label=${words.shrink} max=${known?.actionsBefore || 1} value=${known ? known.actionsBefore - known.actions : 0}></progress>
@@ -295,7 +296,7 @@ export class ChaosView extends PanelView {
   #small(failure: ShrunkFailure): TemplateResult {
     const { scenario, property, actions, actionsBefore, runs, diagnosis } = failure;
     const { t } = this;
-    const words = t.chaos;
+    const words = stringsOf(t);
     const { servers, seed = null } = scenario.cluster;
     const faults = neededFaults(failure, t);
     const listed = faults.length === 0 ? html`<p>${t.diagnosis.noFaults}</p>` : lineList(faults, t);
@@ -322,6 +323,6 @@ export function failureTitle(
 ): string {
   if (diagnosis) return symptomTitle(diagnosis.symptom, t);
   const named = INVARIANTS.find(([id]) => id === property)?.[1] ?? null;
-  const name = named === null ? (t.chaos.property[property] ?? property) : t.invariantName(property, named);
+  const name = named === null ? (t.lab.property[property] ?? property) : t.invariantName(property, named);
   return /^[A-Z]\d+$/.test(property) ? `${name} (${property})` : name;
 }

@@ -25,7 +25,7 @@ test("each rule's lesson is about that rule", () => {
 test('every property has a title in both languages', () => {
   const properties = [
     ...INVARIANTS.map(([id]) => id),
-    ...Object.keys(en.chaos.property).filter((id) => /^[LC]\d/.test(id)),
+    ...Object.keys(en.lab.property).filter((id) => /^[LC]\d/.test(id)),
   ];
   for (const property of properties) {
     const symptom = { property, atMs: 0, facts: [] };

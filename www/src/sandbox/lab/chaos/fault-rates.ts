@@ -1,6 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { FaultRates, RatedFaultKind } from '../../../analysis/index.js';
 import type { PanelStrings } from '../../../i18n/index.js';
+import { stringsOf } from './strings.js';
 
 /** The kinds of fault that have a rate, in display order. */
 export const FAULT_KINDS = [
@@ -54,11 +55,8 @@ export function withRate(rates: FaultRates, kind: RatedFaultKind, position: numb
 }
 
 /** How often a kind of fault occurs, in words. */
-export function rateText(
-  kind: RatedFaultKind,
-  rate: number | undefined,
-  { chaos: { faultRates: words } }: PanelStrings,
-): string {
+export function rateText(kind: RatedFaultKind, rate: number | undefined, t: PanelStrings): string {
+  const words = stringsOf(t).faultRates;
   if (rate === undefined) return words.bySeed;
   if (rate === 0) return words.never;
   return isShare(kind) ? words.permille(rate) : words.perMinute(rate);
@@ -69,10 +67,10 @@ export function ratesText(rates: FaultRates, t: PanelStrings): string | null {
   const set = FAULT_KINDS.filter((kind) => rates[kind] !== undefined);
   return set.length === 0
     ? null
-    : t.chaos.faultRates.said(set.map((kind) => [nameOf(kind, t), rateText(kind, rates[kind], t)]));
+    : stringsOf(t).faultRates.said(set.map((kind) => [nameOf(kind, t), rateText(kind, rates[kind], t)]));
 }
 
-const nameOf = (kind: RatedFaultKind, t: PanelStrings): string => t.chaos.fault[kind] ?? kind;
+const nameOf = (kind: RatedFaultKind, t: PanelStrings): string => stringsOf(t).fault[kind] ?? kind;
 
 /** A collapsible group with one slider per kind of fault. Its summary lists the fixed rates. */
 export function ratesField(
@@ -81,7 +79,7 @@ export function ratesField(
   rates: FaultRates,
   onChange: (rates: FaultRates) => void,
 ): TemplateResult {
-  const words = t.chaos.faultRates;
+  const words = stringsOf(t).faultRates;
   const said = ratesText(rates, t);
   return html`<details class="fault-rates">
     <summary>${words.title}: <b>${said ?? words.allBySeed}</b></summary>

@@ -3,6 +3,7 @@ import type { Mount } from '../../../ui/panel.js';
 import { jobPanel } from '../shared/job-panel.js';
 import { ChaosView, failureTitle } from './chaos.js';
 import { ChaosJob, type ChaosNews } from './chaos-job.js';
+import { stringsOf } from './strings.js';
 import { resultCounts } from './verdict.js';
 
 export const mount: Mount = (context) => {
@@ -15,7 +16,7 @@ export const mount: Mount = (context) => {
 };
 
 function describe(news: ChaosNews, t: PanelStrings): readonly [kind: string, text: string] {
-  const words = t.chaos;
+  const words = stringsOf(t);
   switch (news.kind) {
     case 'started':
       return ['chaos', words.saysStarted(news.sweep.total)];
@@ -29,7 +30,7 @@ function describe(news: ChaosNews, t: PanelStrings): readonly [kind: string, tex
         ),
       ];
     case 'cancelled':
-      return ['chaos', words.saysCancelled];
+      return ['chaos', t.lab.saysCancelled];
     // Results have kinds of their own, so that a progress report does not replace them.
     case 'failure':
       return ['chaos failure', words.saysFailure(news.trial.seed, failureTitle(news.trial, t))];

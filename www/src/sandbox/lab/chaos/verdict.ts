@@ -7,6 +7,7 @@ import { lessonUrl } from '../../../scenario/lessons/lesson-url.js';
 import { pace } from '../shared/format.js';
 import type { Sweep } from './chaos.js';
 import { symptomText, symptomTitle } from './explanation.js';
+import { stringsOf } from './strings.js';
 
 export interface VerdictHost {
   t: PanelStrings;
@@ -16,14 +17,14 @@ export interface VerdictHost {
 
 /** How many trials of a sweep had each result. */
 export function resultCounts({ results, failed }: Sweep, t: PanelStrings): string[] {
-  if (!results) return failed > 0 ? [t.chaos.failures(failed)] : [];
+  if (!results) return failed > 0 ? [stringsOf(t).failures(failed)] : [];
   return RESULTS.filter((result) => results[result]).map((result) => t.diagnosis.counts[result](results[result] ?? 0));
 }
 
 /** What a finished sweep has shown. */
 export function sweepVerdict(sweep: Sweep, host: VerdictHost): TemplateResult {
   const { t } = host;
-  const words = t.chaos;
+  const words = stringsOf(t);
   const { status, done, total, failed, perSecond, results, without } = sweep;
   const isBroken = failed > (results?.expected ?? 0);
   const untested = results && !results.harm ? without.filter(isSafetyRule) : [];

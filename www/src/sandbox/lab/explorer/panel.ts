@@ -25,6 +25,6 @@ function describe(news: ExplorerNews, t: PanelStrings): string {
     case 'ended':
       return verdictOf(news.search, t).text;
     case 'cancelled':
-      return t.chaos.saysCancelled;
+      return t.lab.saysCancelled;
   }
 }

@@ -2,6 +2,7 @@ import { bisector, max, nice } from 'd3-array';
 import type { MetricsReport } from '../../../analysis/index.js';
 import type { PanelStrings } from '../../../i18n/index.js';
 import type { ChartId } from '../../../scenario/presentation/highlight.js';
+import { stringsOf } from './strings.js';
 
 export type Points = readonly (readonly [number, number])[];
 type Series = MetricsReport['series'][number];
@@ -85,7 +86,7 @@ function chart(
     return {
       name: series.name,
       server: series.server ?? null,
-      unit: t.metrics.unit(series.unit),
+      unit: stringsOf(t).unit(series.unit),
       label: labelOf(series, t),
       points: begun(series.points, report.spanMs),
       other: twin ? begun(twin.points, other?.spanMs ?? 0) : null,
@@ -96,7 +97,7 @@ function chart(
   const measured = lines.flatMap(({ points, other: under }) => [...points, ...(under ?? [])]);
   return {
     id,
-    title: t.metrics.chart[id] ?? id,
+    title: stringsOf(t).chart[id] ?? id,
     unit: lines[0]?.unit ?? '',
     lines: shown,
     most: nice(0, max(measured, ([, value]) => value) || 1, LEVELS)[1],
@@ -110,7 +111,7 @@ function begun(points: Points, spanMs: number): Points {
 
 function labelOf({ name, server }: Series, t: PanelStrings): string {
   if (server !== undefined) return t.serverName(server);
-  return t.metrics.series[name] ?? name.replace(/^messages\./, '');
+  return stringsOf(t).series[name] ?? name.replace(/^messages\./, '');
 }
 
 function hasValue({ points, other }: Line): boolean {

@@ -4,6 +4,7 @@ import type { Picture } from '../../../ui/graphics/caption.js';
 import { widthOf } from '../../../ui/graphics/letters.js';
 import { type Mark, n, path, type TextMark, text } from '../../../ui/graphics/marks.js';
 import { type Chart, LEVELS, type Line } from './charts.js';
+import { stringsOf } from './strings.js';
 import { trace } from './trace.js';
 
 /** Colours of a figure, which stands alone and knows no style sheet. */
@@ -54,7 +55,7 @@ export function figure(
       marks.push(...card(chart, palette, margin + i * (CARD.width + gap), height, windowMs, endMs, t));
     height += CARD.height + Math.max(...row.map(({ lines }) => legend(lines).at(-1)?.y ?? 0));
   }
-  const note = other === null ? '' : ` (${t.metrics.thisRun} · ${t.metrics.otherRun(other)})`;
+  const note = other === null ? '' : ` (${stringsOf(t).thisRun} · ${stringsOf(t).otherRun(other)})`;
   const width = 2 * margin + columns * CARD.width + (columns - 1) * gap;
   return { width, height, marks, about: `${t.panels.metrics}${note}` };
 }
@@ -90,7 +91,7 @@ function card(
   const marks: Mark[] = [text(`${title} (${unit})`, left, top + 18, heading)];
   for (const value of y.ticks(LEVELS)) {
     marks.push(rule(left + PLOT.left, right, y(value), { stroke: palette.grid }));
-    marks.push(text(t.metrics.short(value), left + PLOT.left - 6, y(value) + 4, { ...small, anchor: 'end' }));
+    marks.push(text(stringsOf(t).short(value), left + PLOT.left - 6, y(value) + 4, { ...small, anchor: 'end' }));
   }
   for (const time of x.ticks(4))
     marks.push(text(t.diagram.tick(time), x(time), bottom + 16, { ...small, anchor: 'middle' }));

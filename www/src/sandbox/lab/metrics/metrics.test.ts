@@ -8,6 +8,7 @@ import { toSvg } from '../../../ui/graphics/write.js';
 import { charts, valueAt, windowOf } from './charts.js';
 import { csv } from './csv.js';
 import { figure } from './figure.js';
+import { stringsOf } from './strings.js';
 import { trace } from './trace.js';
 
 const en = await withPanelWords(await loadStrings('en'));
@@ -86,9 +87,9 @@ test('another run lies under the lines of the same name and server', () => {
 });
 
 test('a count of one uses the singular', () => {
-  const said = ['writes', 'entries', 'messages/entry', 'ms'].map((unit) => en.metrics.unit(unit, 1));
+  const said = ['writes', 'entries', 'messages/entry', 'ms'].map((unit) => stringsOf(en).unit(unit, 1));
   expect(said).toEqual(['write', 'entry', 'message/entry', 'ms']);
-  expect(en.metrics.unit('retries', 2)).toBe('retries');
+  expect(stringsOf(en).unit('retries', 2)).toBe('retries');
 });
 
 test('a CSV file has a line for each point; a name can be no formula and breaks no line', () => {

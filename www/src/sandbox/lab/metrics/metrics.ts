@@ -15,6 +15,7 @@ import { csv } from './csv.js';
 import { DASHES, figure, type Palette } from './figure.js';
 import css from './metrics.css?inline';
 import { PLOT, plot } from './plot.js';
+import { stringsOf } from './strings.js';
 import { table, windows } from './table.js';
 
 /** The run that the current one is compared with. */
@@ -90,7 +91,7 @@ export class MetricsView extends WideView {
   }
 
   #render(state: MetricsState): void {
-    const words = this.t.metrics;
+    const words = stringsOf(this.t);
     const { report } = state;
     if (state.only) {
       // Before the width is known, the charts would be painted in the wrong places.
@@ -125,7 +126,7 @@ export class MetricsView extends WideView {
   }
 
   #body(state: MetricsState, report: MetricsReport): TemplateResult {
-    const words = this.t.metrics;
+    const words = stringsOf(this.t);
     const { overlay } = state;
     const at = this.#at(state, report);
     const idle = this.#idle.length > 0 ? html`<p class="quiet">${words.nothingIn(this.#idle)}</p>` : nothing;
@@ -245,7 +246,7 @@ export class MetricsView extends WideView {
   #saveTable(): void {
     const { report, overlay, modified, file } = this.#state ?? {};
     if (!report || !file) return;
-    const { thisRun } = this.t.metrics;
+    const { thisRun } = stringsOf(this.t);
     const runs = [{ name: modified ? `${thisRun} (${modified})` : thisRun, report }];
     if (overlay) runs.push({ name: overlay.name, report: overlay.report });
     download(new Blob([csv(runs)], { type: 'text/csv' }), file);

@@ -10,6 +10,7 @@ import type { PanelHost } from '../../../ui/view.js';
 import { fileName } from '../../../util/file-name.js';
 import { Measurer } from './measurer.js';
 import { MetricsView } from './metrics.js';
+import { stringsOf } from './strings.js';
 
 const own = objectWith<{ measured: unknown; asTable: boolean }>({ measured: (value) => value, asTable: is.boolean });
 
@@ -68,7 +69,7 @@ class MetricsPanel implements Resumable {
   /** Pins the current metrics and returns a notice. `null` if there are none yet. */
   pin(name: string): string | null {
     const pinned = this.measurer.pin(this.#modified === '' ? name : `${name} (${this.#modified})`);
-    return pinned && this.#t.metrics.pinned(pinned);
+    return pinned && stringsOf(this.#t).pinned(pinned);
   }
 
   /** All plots as a figure; `null` as long as there are none. */

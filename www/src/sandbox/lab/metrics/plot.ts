@@ -3,6 +3,7 @@ import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../../i18n/index.js';
 import { type Chart, LEVELS, otherAt, valueAt } from './charts.js';
 import { DASHES } from './figure.js';
+import { stringsOf } from './strings.js';
 import { trace } from './trace.js';
 
 export const PLOT = { left: 46, right: 20, top: 8, bottom: 20, height: 132, minHeight: 60 };
@@ -31,7 +32,7 @@ export interface Grid {
 /** One small multiple: title with unit, scales, lines, and the values at the crosshair. */
 export function plot(chart: Chart, grid: Grid, t: PanelStrings): TemplateResult {
   const { width, height, endMs, windowMs, at, timeMs } = grid;
-  const words = t.metrics;
+  const words = stringsOf(t);
   const bottom = height - PLOT.bottom;
   const right = width - PLOT.right;
   const x = scaleLinear([0, Math.max(endMs, 1)], [PLOT.left, right]);

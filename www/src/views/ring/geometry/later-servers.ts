@@ -19,7 +19,7 @@ export function drawLaterServers(
   hasLinks: boolean,
 ): LaterServers {
   const { radius, font, places, reserved } = geometry;
-  const words = t.tag.startsWith('zh') ? '稍后加入' : 'Joins later';
+  const words = t.cluster.joinsLater;
   const servers = reserved.map(([id, { x, y, above }]) => ({
     id,
     shape: { x, y, width: 2 * radius, height: 2 * radius },

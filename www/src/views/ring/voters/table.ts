@@ -10,7 +10,7 @@ import { serverList } from '../labels/labels.js';
 import { type Measure, MIN_FONT } from '../labels/spots.js';
 import type { VoterFacts, VoterRow } from './facts.js';
 import { HEADING, MARGIN, MAX_ROWS, ROW } from './room.js';
-import { type VoterWords, WORDS } from './words.js';
+import { type VoterWords, WORDS } from './strings.js';
 
 export interface VoterTable {
   width: number;

@@ -30,7 +30,7 @@ import { describeServer, type ServerDescription } from '../../../ui/describe-ser
 import { progressOf } from '../../../ui/logs/read.js';
 import type { SnapshotState } from '../../../ui/logs/snapshots.js';
 import { range, unique } from '../lists.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import { snapshotOf } from './snapshots.js';
 
 /** A run at the step that is drawn. */

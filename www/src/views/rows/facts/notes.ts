@@ -7,7 +7,7 @@ import { hides } from '../../../scenario/presentation/hide.js';
 import { type Detail, reveals } from '../../../scenario/presentation/highlight.js';
 import type { Colour } from '../../../ui/graphics/palette.js';
 import { most } from '../lists.js';
-import { listOf, wordsOf } from '../words.js';
+import { listOf, wordsOf } from '../strings.js';
 import type { Content } from './content.js';
 import { countsPreVotes, type Facts, isCampaigning, leadsOrCampaigns, type ServerFacts } from './facts.js';
 import { keysInRows } from './state.js';

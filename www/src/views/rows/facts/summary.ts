@@ -7,7 +7,7 @@ import { abridged } from '../../../ui/graphics/abridge.js';
 import type { Colour } from '../../../ui/graphics/palette.js';
 import { stateText } from '../../../ui/logs/snapshots.js';
 import { groupsOf, unique } from '../lists.js';
-import { listOf, wordsOf } from '../words.js';
+import { listOf, wordsOf } from '../strings.js';
 import type { Content } from './content.js';
 import { type Facts, leadsOrCampaigns, type ServerFacts } from './facts.js';
 import type { Note } from './notes.js';

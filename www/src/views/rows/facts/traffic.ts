@@ -7,7 +7,7 @@ import { type Annotation, hasMessage, reveals, targetsOf } from '../../../scenar
 import { isRoutine, type MessageFilter, messagesAtRest } from '../../../ui/cluster/at-rest.js';
 import type { Colour } from '../../../ui/graphics/palette.js';
 import { unique } from '../lists.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import type { Content } from './content.js';
 import { countsPreVotes, type Facts, isCampaigning, type Link, leadsOrCampaigns, type RowsScene } from './facts.js';
 import { showsAllVotes } from './notes.js';

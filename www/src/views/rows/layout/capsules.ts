@@ -5,7 +5,7 @@
 
 import type { Cargo, Flight } from '../facts/traffic.js';
 import { groupsOf, most, unique } from '../lists.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import { CELL_GAP_PX } from './cells.js';
 import { RIGHT_MARGIN_PX } from './horizontal.js';
 import { wallBetween } from './order.js';

@@ -3,7 +3,7 @@
 import type { Facts } from '../facts/facts.js';
 import type { Logs, Slot } from '../facts/logs.js';
 import { most } from '../lists.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import { CELL_GAP_PX, foldedPx, sharedPx, wholePx } from './cells.js';
 import { type Column, foldColumns, type IndexNeeds, PRIORITY } from './fold.js';
 import type { Plan } from './plan.js';

@@ -6,7 +6,7 @@ import type { ServerFacts } from '../facts/facts.js';
 import type { Note } from '../facts/notes.js';
 import type { Sample } from '../facts/survey.js';
 import { groupsOf, most, sum, unique } from '../lists.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import { BALLOT_PX, type CellForm, type CellStyle, type Spacing, wholePx } from './cells.js';
 import { NOTES_GAP_PX, neededLogPx, rowRoomPx, votersPx } from './horizontal.js';
 import { oneLineLabelPx } from './labels.js';

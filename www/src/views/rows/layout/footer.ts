@@ -8,7 +8,7 @@ import type { Note } from '../facts/notes.js';
 import { summaryOf } from '../facts/summary.js';
 import type { Sample } from '../facts/survey.js';
 import { most, unique } from '../lists.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import { wrapNote } from './notes.js';
 import type { PlanInput } from './plan.js';
 import { byWidth, FONT, type View } from './view.js';

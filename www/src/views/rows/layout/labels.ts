@@ -8,7 +8,7 @@ import type { Content } from '../facts/content.js';
 import { leadsOrCampaigns, type RowsScene, type ServerFacts } from '../facts/facts.js';
 import type { Sample } from '../facts/survey.js';
 import { most } from '../lists.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import { byWidth, FONT, type View } from './view.js';
 
 export interface Labels {

@@ -2,7 +2,7 @@
 
 import { type Facts, leadsOrCampaigns, type ServerFacts } from '../facts/facts.js';
 import type { Note } from '../facts/notes.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import { NOTES_GAP_PX, RIGHT_MARGIN_PX } from './horizontal.js';
 import { oneLineLabelPx } from './labels.js';
 import { flowNotes, MAX_NOTE_LINES, rowNotes, widthOfNotes } from './notes.js';

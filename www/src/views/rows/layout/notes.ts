@@ -7,7 +7,7 @@ import { hasStaleValue } from '../facts/clients.js';
 import type { Facts, ServerFacts } from '../facts/facts.js';
 import { type Note, notesOf, stateKeysOf } from '../facts/notes.js';
 import { appliedValue } from '../facts/state.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import type { PlanInput } from './plan.js';
 import { FONT, type View } from './view.js';
 

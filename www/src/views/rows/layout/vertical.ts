@@ -1,7 +1,7 @@
 // Places the parts of the view from top to bottom: the header, the rows with their walls, the footer and the legend.
 
 import { sum, unique } from '../lists.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import { linesOf } from './cells.js';
 import type { Fit } from './density.js';
 import type { PlanInput } from './plan.js';

@@ -3,7 +3,7 @@
 import { box, type Mark, n, type PathMark, path, type TextMark, text } from '../../../ui/graphics/marks.js';
 import type { Colour } from '../../../ui/graphics/palette.js';
 import { FONT, type View } from '../layout/view.js';
-import { inTypedOrder } from '../words.js';
+import { inTypedOrder } from '../strings.js';
 import type { LegendKey } from './legend.js';
 
 /** Lighter colours are made by opacity, so that each mark follows one of the theme's colours. */

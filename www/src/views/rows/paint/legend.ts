@@ -11,7 +11,7 @@ import type { StepLayout } from '../layout/step.js';
 import { LEGEND } from '../layout/vertical.js';
 import { byWidth, FONT, type View } from '../layout/view.js';
 import { groupsOf, sum, unique } from '../lists.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import { type Canvas, TIMER_PAINT, WALL_PAINT } from './canvas.js';
 import { type Area, paintArea, paintCellBox, paintHiddenSign, tabPath } from './cell.js';
 import type { PaintedStep } from './step.js';

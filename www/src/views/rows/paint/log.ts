@@ -14,7 +14,7 @@ import type { Plan } from '../layout/plan.js';
 import type { StepLayout } from '../layout/step.js';
 import { FONT } from '../layout/view.js';
 import { range, unique } from '../lists.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import { type Canvas, HALF_PIXEL, type Paint } from './canvas.js';
 import { type Area, MIN_TEXT_PADDING_PX, paintArea, paintOutline, paintSlot, textAreaOf } from './cell.js';
 

@@ -12,7 +12,7 @@ import { NOTE_GAP_PX } from '../layout/notes.js';
 import type { Plan } from '../layout/plan.js';
 import type { StepLayout } from '../layout/step.js';
 import { FONT } from '../layout/view.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import { type Canvas, HIGHLIGHT_PAINT, ROW_RADIUS } from './canvas.js';
 import { paintBallots, paintLog } from './log.js';
 

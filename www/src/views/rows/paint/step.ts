@@ -11,7 +11,7 @@ import { NOTES_GAP_PX, RIGHT_MARGIN_PX } from '../layout/horizontal.js';
 import type { StepLayout } from '../layout/step.js';
 import { TITLE_GAP_PX, titleOf, WALL_PX } from '../layout/vertical.js';
 import { LINE_PX, type View } from '../layout/view.js';
-import { wordsOf } from '../words.js';
+import { wordsOf } from '../strings.js';
 import { Canvas, ROW_RADIUS, WALL_PAINT } from './canvas.js';
 import { textsIn } from './capsule.js';
 import { paintFooter } from './footer.js';
