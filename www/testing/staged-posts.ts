@@ -47,6 +47,8 @@ function act(run: Cluster, word: string, ids: number[]): void {
   else if (word === 'read') run.act({ type: 'clientRead', ...request });
   else if (word === 'isolate') run.act({ type: 'partition', groups: [ids, all.filter((id) => !ids.includes(id))] });
   else if (word === 'cut') run.act({ type: 'cut', a: server, b: other });
+  else if (word === 'wipe') for (const id of ids) run.wipe(id);
+  else if (word === 'force') run.act({ type: 'force', servers: ids });
   else if (word === 'heal') run.act({ type: 'heal' });
   else if (word === 'snapshot') for (const id of ids) run.act({ type: 'snapshot', server: id });
   else if (word === 'remove') run.act({ type: 'changeMembership', remove: server });

@@ -180,7 +180,7 @@ test('the inspector separates disk from memory, and shows every field of an RPC'
   await element.getByRole('heading', { name: `Server ${leader} · Leader` }).waitFor();
   await element.evaluate((node: Node, server) => node.cluster?.act({ type: 'setDiskLatency', server, ms: 50 }), leader);
   await element.getByRole('button', { name: 'Server menu' }).click();
-  for (const name of ['Pause, snapshot, inspect', 'Append an entry'])
+  for (const name of ['Pause, snapshot, wipe…', 'Append an entry'])
     await element.getByRole('menuitem', { name }).click();
   await expect
     .poll(() => fields('[data-kept="memory"]'))

@@ -97,7 +97,7 @@ test.each([1366, 390])("at %i px, Inspect opens the server's menu, and gets the 
   await button('Server menu').and(page.locator(':focus')).press('Enter');
   await item('Crash').and(page.locator(':focus')).waitFor();
   await item('Send heartbeat').waitFor();
-  await item('Pause, snapshot, inspect').click();
+  await item('Pause, snapshot, wipe…').click();
   await item('Pause server').click();
   await button('Server menu').click();
   await item('Resume').waitFor();

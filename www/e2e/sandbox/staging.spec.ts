@@ -118,7 +118,7 @@ test('a playing run plays on after a move from Inspect, which contains no Auto t
 
 test('on a phone the menu turns its page and back, and More splits the vote', async () => {
   await open({ viewport: { width: 390, height: 664 } });
-  await choose(2, 'Pause, snapshot, inspect');
+  await choose(2, 'Pause, snapshot, wipe…');
   await item('Take snapshot').waitFor();
   await press(item('Back'));
   await press(item('Crash'));

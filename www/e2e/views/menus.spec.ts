@@ -40,7 +40,7 @@ const label = async (id: number) => (await server(id).getAttribute('aria-label')
 
 async function choose(id: number, item: string): Promise<void> {
   await server(id).click();
-  if (item === 'snapshot') await menu().getByRole('menuitem', { name: 'Pause, snapshot, inspect' }).click();
+  if (item === 'snapshot') await menu().getByRole('menuitem', { name: 'Pause, snapshot, wipe…' }).click();
   await menu().locator(`[data-item="${item}"]`).click();
 }
 

@@ -79,7 +79,8 @@ const readViolations = (emit: Emit): Handlers => ({
   violated({ data }) {
     if (data.invariant === null) return;
     const hasLyingDisk = data.facts.some(({ type }) => type === 'disksLie' || type === 'diskForgot');
-    emit('violation', { invariant: data.invariant, hasLyingDisk });
+    const hasNoCopyLeft = data.facts.some(({ type }) => type === 'noCopyLeft');
+    emit('violation', { invariant: data.invariant, hasLyingDisk, hasNoCopyLeft });
   },
 });
 

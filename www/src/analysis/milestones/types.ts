@@ -37,7 +37,8 @@ export interface MilestoneFacts {
 
   snapshotInstalled: { server: number; sender: number };
   compacted: { server: number };
-  violation: { invariant: string; hasLyingDisk: boolean };
+  /** `hasNoCopyLeft`: a wipe or a forced recovery has erased the last copy of a committed write. */
+  violation: { invariant: string; hasLyingDisk: boolean; hasNoCopyLeft: boolean };
 }
 
 export interface Campaign {

@@ -14,7 +14,7 @@ function describeGoal(goal: MembershipGoal | null): string {
     : `add S${goal.voters.at(-1)}`;
 }
 
-/** The controls and notes of staging moves. Their results are worded in `narration/staging/strings.ts`. */
+/** The controls that only the Sandbox has, and the notes of staging moves, whose results are worded in `narration/staging/strings.ts`. */
 export const staging = {
   name,
   /** `undefined` for any other event than a move's note. */
@@ -31,11 +31,15 @@ export const staging = {
     elect: 'Make leader',
     replicate: 'Replicate only here',
     replicateNowhere: 'Replicate to nobody',
-    nextPage: 'Pause, snapshot, inspect',
+    wipe: 'Wipe disk',
+    force: 'Force recovery',
+    nextPage: 'Pause, snapshot, wipe…',
     firstPage: 'Back',
   },
   electHint: 'Transfer leadership to this server, or let it start the next election',
   replicateHint: 'Drop the leader’s new entries on their way to the other servers',
+  wipeHint: 'Stop this server, and erase its term, its vote and its log',
+  forceHint: 'Stop this server, and rewrite its configuration so that it is the only voter',
   crashAndSplit: 'Crash the leader and split the vote',
   crashAndSplitHint: 'Let candidates tie. A connected majority must remain after the crash.',
   crashedFirst: (leader: string): string => `The leader, ${leader}, crashed first.`,

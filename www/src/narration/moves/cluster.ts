@@ -2,6 +2,7 @@
 
 import { isFault } from '../../analysis/action-kinds.js';
 import { isJoint } from '../../analysis/cluster/configurations.js';
+import { hasSameVoters } from '../../analysis/cluster/membership.js';
 import { type FrameServer, isSpare } from '../../analysis/index.js';
 import { isCandidate, isUp } from '../../analysis/reach/connectivity.js';
 import { STATUS } from '../../engine/frame.js';
@@ -86,7 +87,8 @@ function describeLeadership(now: Situation, details: readonly string[], news: re
   const rival = network.leaders.find((other) => other !== leader);
   if (rival) {
     const isApart = !network.reachedBy(rival).some((server) => network.reachedBy(leader).includes(server));
-    if (isApart && network.hasQuorum(rival)) return say('rival', words.twoLeaders(now.names([rival, leader])));
+    if ((isApart && network.hasQuorum(rival)) || leadSeparateClusters(now, leader, rival))
+      return say('rival', words.twoLeaders(now.names([rival, leader])));
     const deposed = network.hasQuorum(rival) ? words.deposed : words.withoutMajority;
     return [...leads, ...say('rival', deposed(now.name(rival)))];
   }
@@ -108,6 +110,17 @@ function describeLeadership(now: Situation, details: readonly string[], news: re
   // Say "still leads" only after a move. Before one, the user may not know who the leader is.
   const reach = now.move.actions.length > 0 || now.move.button ? words.stillLeads : words.leadsAndReaches;
   return tally.total > 1 ? say('leader', reach(name, tally)) : leads;
+}
+
+/** After a forced recovery, two leaders of one term may hear each other. Neither steps down, and each has a quorum of its own voters. */
+function leadSeparateClusters({ network }: Situation, a: FrameServer, b: FrameServer): boolean {
+  const hasQuorumWithout = (leader: FrameServer, other: FrameServer): boolean => {
+    const followers = network.reachedBy(leader).filter(({ id, term }) => id !== other.id && term <= leader.term);
+    const { have, need } = network.tally(followers, network.configurationOf(leader));
+    return have >= need;
+  };
+  const areVotersSame = hasSameVoters(network.configurationOf(a), network.configurationOf(b));
+  return a.term === b.term && !areVotersSame && hasQuorumWithout(a, b) && hasQuorumWithout(b, a);
 }
 
 /** Describes a cluster that could elect a leader, but has no working one yet. */

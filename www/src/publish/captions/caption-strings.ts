@@ -26,6 +26,9 @@ export const CAPTION_WORDS: Record<Language, Partial<typeof en>> = {
     restart: (server) => `${server} restarts.`,
     pause: (server) => `${server} pauses.`,
     resume: (server) => `${server} resumes.`,
+    wipe: (server) => `An operator stops ${server} and wipes its disk.`,
+    force: (servers, count, isAtSnapshot) =>
+      `An operator stops ${servers} and forces a recovery${isAtSnapshot ? ' from the last snapshot' : ''}, with ${count === 1 ? 'it as the only voter' : 'them as the only voters'}.`,
     timeout: (server) => `The election timer of ${server} runs out.`,
     transfer: (server) => `The leader is asked to hand over to ${server}.`,
     partition: (servers) => `A partition cuts off ${servers}.`,
@@ -65,6 +68,9 @@ export const CAPTION_WORDS: Record<Language, Partial<typeof en>> = {
     restart: (server) => `${server} 重启。`,
     pause: (server) => `${server} 暂停。`,
     resume: (server) => `${server} 恢复运行。`,
+    wipe: (server) => z`管理员停止 ${server}，并清空它的磁盘。`,
+    force: (servers, _, isAtSnapshot) =>
+      z`管理员停止 ${servers} 并${isAtSnapshot ? '从最近的快照' : ''}强制恢复，投票成员只剩 ${servers}。`,
     timeout: (server) => `${server} 选举超时。`,
     transfer: (server) => `管理员请求把领导权移交给 ${server}。`,
     partition: (servers) => `网络分区隔离了 ${servers}。`,

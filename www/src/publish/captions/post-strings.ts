@@ -151,6 +151,7 @@ const en = {
     );
     return `${clauses.join(', and ')}.`;
   },
+  wiped: (servers: string) => `An operator stops ${servers}, and wipes their disks.`,
   linksCut: (links: string[]) => `The links ${list(links)} are cut.`,
   linksReconnected: (links: string[]) => `The links ${list(links)} are reconnected.`,
   dropped: (count: number, from: string, to: string) =>
@@ -355,6 +356,7 @@ const zh: PostWords = {
     const verbs = { crash: '宕机', restart: '重启', pause: '暂停', resume: '恢复运行' };
     return `${changes.map(({ type, servers }) => z`${servers} ${verbs[type]}`).join('，')}。`;
   },
+  wiped: (servers) => z`管理员停止 ${servers}，并清空它们的磁盘。`,
   linksCut: (links) => z`链路 ${links.join('、')} 断开。`,
   linksReconnected: (links) => z`链路 ${links.join('、')} 恢复。`,
   dropped: (count, from, to) => z`${from} 发给 ${to} 的 ${count} 条消息被丢弃。`,

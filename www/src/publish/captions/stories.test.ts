@@ -1,6 +1,7 @@
-// Five stories, and their captions as expected transcripts. After a change of wording, read the new transcript against the events.
+// Stories, and their captions as expected transcripts. After a change of wording, read the new transcript against the events.
 
 import { expect, test } from 'vitest';
+import { openCluster } from '../../../testing/open-cluster.js';
 import { captionsOf, type Staging, stage } from '../../../testing/staged-posts.js';
 
 const STORIES: Record<string, Staging> = {
@@ -15,6 +16,15 @@ const STORIES: Record<string, Staging> = {
       'crash 3; play 50; write; play 50; write; play 50; write; play 50; write; play 100; snapshot 1 2; play 50; restart 3; play 300',
   },
   'dead-server': { servers: 3, lines: 'write; play 100; crash 3; play 200; voters 1 2 4; play 200; write; play 100' },
+  'forced-recovery': {
+    servers: 3,
+    lines:
+      'write; play 100; crash 1; crash 3; play 100; force 2; play 50; restart 2; play 500; write 2; play 100; restart 1; restart 3; play 800',
+  },
+  'wiped-majority': {
+    servers: 3,
+    lines: 'crash 3; write; play 100; wipe 1 2; play 50; restart 1; restart 2; newLeader; play 100',
+  },
   'cut-link': { servers: 3, lines: 'cut 1 2; play 2000' },
 };
 
@@ -26,4 +36,16 @@ test.for(Object.entries(STORIES))('the post of %s has its expected captions', as
     const transcript = captions.map(({ step, text }) => `step ${step}: ${text}\n`).join('');
     await expect(transcript).toMatchFileSnapshot(`transcripts/${name}.${language}.txt`);
   }
+});
+
+test('the captions of `add … at once` leave out its rule switches, and keep those of the author', async () => {
+  const textOf = async (lines: string): Promise<string> => {
+    using run = await openCluster({ script: `servers 3\nelect S1\n${lines}` });
+    run.runScript();
+    return (await captionsOf(run)).map(({ text }) => text).join(' ');
+  };
+  const atOnce = await textOf('add S4 at once');
+  expect(atOnce).toContain('S4 becomes a voter');
+  expect(atOnce).not.toContain('The rule');
+  expect(await textOf('rule catch-up-before-vote off\nadd S4 at once')).toContain('is now off');
 });

@@ -122,7 +122,7 @@ export function buildMenu(selection: Selection, context: MenuContext): MenuConte
     const title = t.serverName(server);
     const all = [faults, requests, operations, ...inPanels(why, more)];
     if (!context.hasStaging) return { title, groups: all };
-    const { menu, electHint, replicateHint } = stagingLabels(t);
+    const { menu, electHint, replicateHint, wipeHint, forceHint } = stagingLabels(t);
     const stagingItem = (name: keyof typeof menu, kind: 'elect' | 'replicate', hint: string): MenuItem => ({
       name,
       label: menu[name],
@@ -148,10 +148,19 @@ export function buildMenu(selection: Selection, context: MenuContext): MenuConte
       .map((group) => group.filter(({ disabled }) => !disabled))
       .filter(({ length }) => length > 0);
     const proposal: Action = { type: 'propose', server, command: t.proposal(lastIndex + 1) };
+    const isDiskEmpty = state.term === 0 && lastIndex === 0;
+    const diskItem = (action: Extract<Action, { type: 'wipe' | 'force' }>, hint: string): MenuItem => ({
+      name: action.type,
+      label: menu[action.type],
+      hint,
+      run: () => send(action),
+      disabled: isDiskEmpty,
+    });
     const rest = [
       named('pause'),
       [act('propose', proposal, { disabled: down.disabled || role !== ROLE.leader })],
       named('snapshot'),
+      [diskItem({ type: 'wipe', server }, wipeHint), diskItem({ type: 'force', servers: [server] }, forceHint)],
       ...inPanels(why, more),
     ].filter(({ length }) => length > 0);
     return { title, groups: first, secondPage: { open: menu.nextPage, back: menu.firstPage, groups: rest } };
