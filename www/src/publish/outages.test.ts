@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
 import { en } from '../i18n/en/index.js';
+import { describeStep } from '../narration/steps/describe-step.js';
 import type { Mark } from '../ui/graphics/marks.js';
 import { drawRows } from '../views/rows/rows.js';
 import { record } from './markdown/recorder.js';
@@ -24,6 +25,7 @@ async function viewsAfter(text: string, language: 'en' | 'zh' = 'en') {
   const rows = drawRows(scene, { width: 650, palette: LIGHT, isPicture: true });
   const ring = drawRing(scene, 400);
   return {
+    scene,
     rows: textsOf(rows.marks),
     ring: textsOf(ring.marks),
     ringPaths: ring.marks.flatMap((mark) => (mark.kind === 'path' ? mark.d : [])),
@@ -153,8 +155,10 @@ test.for([
   expect(ringPaths.filter((d) => /(Q[^QL]+){4}/.test(d))).toHaveLength(1);
 });
 
-test('the status names the cause of a violation', async () => {
+test('the status and the narration name the cause of a violation', async () => {
   const lost = `${WRITTEN}; snapshot S1; write x = 2; wipe S2 S3; force S1 at snapshot; restart S1`;
   expect((await viewsAfter(lost)).status.at(-1)).toBe('Cause: S2, S3 wiped; S1 forced');
   expect((await viewsAfter(lost, 'zh')).status.at(-1)).toBe('原因：清空 S2、S3；强制恢复 S1');
+  const { run } = (await viewsAfter(lost)).scene;
+  expect(describeStep(run, run.violations()[0]?.step ?? 0, en)).toContain('Cause: S2, S3 wiped; S1 forced.');
 });

@@ -76,11 +76,12 @@ export class InspectorView extends PanelView {
     const { t } = this;
     const { id } = server;
     const look = appearance(raw);
-    const isRemoved = readMembership(run).servers[id - 1]?.exit === 'removed';
+    const status = readMembership(run).servers[id - 1];
+    const isRemoved = status?.exit === 'removed';
     return html`
       <h3 tabindex=${isCluster ? -1 : nothing}><span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span> ${t.serverTitle(id, look)}${isRemoved ? ` · ${t.cluster.removed}` : ''}</h3>
       ${this.#serverButtons(server, isCluster)}
-      ${isOldLeader(raw, run.frame()) ? note(t.inspect.oldLeader(t.serverName(id))) : nothing}
+      ${isOldLeader(raw, run.frame(), status?.peers) ? note(t.inspect.oldLeader(t.serverName(id))) : nothing}
       ${isCluster ? removalNotes(run, id, t).map(note) : nothing}
       <div class="server-state">
         <div>${this.#disk(server, raw)} ${serverNotes(run, server, t).map(note)}</div>

@@ -15,9 +15,10 @@ export function serverNotes(run: Run, server: ServerView, t: PanelStrings): stri
   const unknown = unknownCommit(run, server.id);
   const frame = run.frame();
   const needsMajority = hasMajorityRule(run);
+  const peers = readMembership(run).servers[server.id - 1]?.peers;
   const notes = t.hindrances(
     unknown ? { ...server, commitBlock: null, commitBlocked: null } : server,
-    isOldLeader(frame.servers[server.id - 1] as FrameServer, frame),
+    isOldLeader(frame.servers[server.id - 1] as FrameServer, frame, peers),
     commitVoters(server, needsMajority),
     readVoters(server, needsMajority),
   );

@@ -330,7 +330,8 @@ function commit(scene: Scene, leader: FrameServer): Finding[] {
   if (index === undefined) return found;
   const { of, voters, have, need } = weakestCount(configuration, holds(index), majority);
   const lacking = voters.filter((id) => !holds(index)(id)).map((id) => laggard(scene, leader, id, index));
-  const standing = isOldLeader(leader, scene.frame) && { isOld: true };
+  const peers = scene.reach.membership.servers[leader.id - 1]?.peers;
+  const standing = isOldLeader(leader, scene.frame, peers) && { isOld: true };
   return [...found, { kind: 'notCommitted', leader: leader.id, ...standing, index, of, have, need, missing: lacking }];
 }
 
