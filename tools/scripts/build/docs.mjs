@@ -1,4 +1,4 @@
-// The manual: docs/ and the generated references, built into dist/docs/. It needs the bundled engine in dist/.
+// The manual: docs/, built into dist/docs/. It needs the bundled engine in dist/.
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ import { fingerprint, isCurrent, rebuild } from './stamp.mjs';
 import { step } from './step.mjs';
 
 /** A change to the site's other inputs empties dist/, which also makes this step run. */
-const INPUTS = ['docs', 'www/docs', 'tools/scripts/docs', 'raft-sim/src/check'];
+const INPUTS = ['docs', 'www/docs', 'tools/scripts/docs'];
 
 export const buildDocs = () =>
   step('docs', async (note) => {

@@ -59,6 +59,7 @@ describe('links', () => {
   test.for([
     ['[x](#one)', 'href="#one"'],
     ['[x](../reference/b.md#two)', 'href="b.html#two"'],
+    ['[x](../../scenarios/figure-8.json)', 'href="../#scenario=figure-8"'],
     ['![x](../images/sandbox.png)', 'src="images/sandbox.png"'],
     ['<img width="5" src="../images/sandbox.png">', 'src="images/sandbox.png"'],
     ['See <img src="../images/sandbox.png">.', 'src="images/sandbox.png"'],

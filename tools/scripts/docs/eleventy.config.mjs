@@ -10,20 +10,12 @@ import { layout } from './layout.mjs';
 import { checkLinks } from './links.mjs';
 import { createMarkdown } from './markdown.mjs';
 import { linkTo, manualPages } from './pages.mjs';
-import { apiReferences } from './reference/api.mjs';
-import { problemsReference } from './reference/problems.mjs';
-import { rulesReference } from './reference/rules.mjs';
-import { scenarioReference } from './reference/scenario.mjs';
-import { tokensReference } from './reference/tokens.mjs';
 import { sectionsOf } from './sections.mjs';
 
-/** The text after the marker is for readers on a code host. */
-const GENERATED = /^<!-- generated: (.+?) -->$[\s\S]*/m;
-
 /** @param {import('@11ty/eleventy/UserConfig').default} eleventy */
-export default async function configure(eleventy) {
+export default function configure(eleventy) {
   const pages = manualPages();
-  const texts = await withReferences(pages.map(({ source }) => readFileSync(at(source), 'utf8')));
+  const texts = pages.map(({ source }) => readFileSync(at(source), 'utf8'));
   /** @type {Set<string>} */
   const sizes = new Set();
   const markdown = createMarkdown(pages);
@@ -54,28 +46,10 @@ export default async function configure(eleventy) {
   return { dir: { input: 'docs', output: 'dist/docs' }, markdownTemplateEngine: false };
 }
 
-/** @param {string[]} texts */
-async function withReferences(texts) {
-  const entries = texts.flatMap((text) => GENERATED.exec(text)?.[1].match(/(?<=^api ).*/) ?? []);
-  const references = new Map([
-    ['scenario', scenarioReference()],
-    ['tokens', tokensReference()],
-    ['problems', await problemsReference()],
-    ['rules', await rulesReference()],
-    ...Object.entries(apiReferences(entries)).map(([entry, text]) => [`api ${entry}`, text]),
-  ]);
-  return texts.map((text) =>
-    text.replace(GENERATED, (_, name) => {
-      if (!references.has(name)) throw new Error(`there is no generated reference "${name}"`);
-      return references.get(name);
-    }),
-  );
-}
-
 /** The guide answers most questions. @type {(page: import('./pages.mjs').ManualPage) => number} */
 function searchWeight({ source, group }) {
   if (source === 'CHANGELOG.md' || group === 'Contributing') return 0.3;
-  if (GENERATED.test(readFileSync(at(source), 'utf8'))) return 0.5;
+  if (source.startsWith('docs/generated/') || source === 'docs/course/build-codes.md') return 0.5;
   return source.startsWith('docs/guide/') ? 1.5 : 1;
 }
 

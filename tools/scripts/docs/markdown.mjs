@@ -90,6 +90,7 @@ function siteLink(link, source, pages) {
   const page = pages.find((one) => one.source === target);
   if (page) return linkTo(page) + hash;
   if (/^www\/minimal\.(html|js)$/.test(target)) return `../${posix.basename(target)}`;
+  if (/^scenarios\/[^/]+\.json$/.test(target)) return `../#scenario=${posix.basename(target, '.json')}`;
   // Of the other files in docs/, the site has only the pictures.
   return /^docs\/.*\.(png|svg|jpg|webp)$/.test(target) ? target.slice('docs/'.length) + hash : null;
 }

@@ -95,7 +95,10 @@ const SOURCES: [what: string, paths: string[], filter: Filter][] = [
   ['the schemas', files('schemas/', '.json'), startsWith('"description"')],
   [
     'the manual',
-    ['README.md', 'raft-sim/README.md', ...files('raft-core/', '.md', false), ...files('docs/', '.md')],
+    ['README.md', 'raft-sim/README.md', ...files('raft-core/', '.md', false), ...files('docs/', '.md')].filter(
+      // These pages have the stored names in their types. The sources of their prose are checked above.
+      (path) => !path.startsWith('docs/generated/'),
+    ),
     everything,
   ],
 ];

@@ -1,7 +1,6 @@
-// The reference of rules and checked properties, from the built engine, the English strings and the checker's catalog.
+// The reference of rules and checked properties, from the engine's rules, the English strings and the checker's catalog.
 
 import { readFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
 import { runnerImport } from 'vite';
 import { listFolder } from '../../build/folders.mjs';
 import { at } from '../../build/paths.mjs';
@@ -11,11 +10,11 @@ const read = (/** @type {string} */ path) => readFileSync(at(path), 'utf8');
 const load = async (/** @type {string} */ path) =>
   (await runnerImport(at('www/src', path), { logLevel: 'error' })).module;
 
-export async function rulesReference() {
+/** @param {import('../../../../www/src/engine.js').RuleView[]} rules */
+export async function rulesReference(rules) {
   const [{ en }, { lab }, { isSafetyRule }] = await Promise.all(
     ['i18n/en/index.ts', 'i18n/en/features/lab.ts', 'analysis/cluster/rules.ts'].map(load),
   );
-  const rules = await engineRules();
   const scenarios = listFolder(at('scenarios'))
     .filter((name) => name.endsWith('.json'))
     .map((name) => JSON.parse(read(`scenarios/${name}`)));
@@ -30,7 +29,7 @@ export async function rulesReference() {
           rule.section,
           scenarios
             .filter((scenario) => scenario.rule === rule.name)
-            .map(({ id }) => `<a href="../#scenario=${id}">${id}</a>`)
+            .map(({ id }) => `[${id}](../../scenarios/${id}.json)`)
             .join(', '),
         ]),
     );
@@ -58,15 +57,6 @@ export async function rulesReference() {
     'These describe a healthy cluster. Most apply only while there are few faults.',
     propertyTable('health.rs'),
   ].join('\n\n');
-}
-
-/** @returns {Promise<import('../../../../www/src/engine.js').RuleView[]>} */
-async function engineRules() {
-  const { Cluster } = await import(pathToFileURL(at('dist/engine.js')).href);
-  const cluster = await Cluster.create({ servers: 3, seed: 1 });
-  const rules = cluster.rules();
-  cluster.dispose();
-  return rules;
 }
 
 /** The rows of the macro `invariants!`: `Variant = "id", "name", "statement", "why";`. */

@@ -59,7 +59,7 @@ test.each(['wait for term 3', 'wait until A is in term 3', 'wait for A to reach 
 test('the error for an unknown rule and the manual list every rule', () => {
   const names = RULE_NAMES.map((name) => name.replace(/[A-Z]/g, '-$&').toLowerCase()).sort();
   expect(() => parse('rule lease on')).toThrow(`there is no rule "lease" (the rules are ${names.join(', ')})`);
-  const manual = readFileSync(new URL('../../../../../docs/reference/rules.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../../../../docs/generated/rules.md', import.meta.url), 'utf8');
   expect(/The switches are ([^.]*)/.exec(manual)?.[1]?.match(/[\w-]+/g)).toEqual(names);
 });
 
