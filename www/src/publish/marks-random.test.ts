@@ -240,12 +240,19 @@ function checkPicture(trial: Trial, finder: QuorumFinder): void {
 function checkRows(trial: Trial): void {
   const { run, truth, off } = trial;
   const step = paintStep(layOutStep({ run, t, story: null, highlight: [] }, { width: 4000, palette: LIGHT, measure }));
-  const edges = step.rows.flatMap(({ marks }) =>
-    marks.flatMap((mark) => (mark.kind === 'path' && mark.dash[0] === 3 ? mark.stroke : [])),
-  );
-  const open = checkLogs(trial).filter(({ committed }) => !committed);
+  const edgesWith = (dashPx: number) =>
+    step.rows.flatMap(({ marks }) =>
+      marks.flatMap((mark) => (mark.kind === 'path' && mark.dash[0] === dashPx ? mark.stroke : [])),
+    );
+  const entries = checkLogs(trial);
   assert.deepEqual(
-    edges,
+    edgesWith(0.1),
+    entries.flatMap(({ durable, conflict }) => (durable ? [] : LIGHT[conflict ? 'danger' : 'muted'])),
+    'dotted entries',
+  );
+  const open = entries.filter(({ committed, durable }) => !committed && durable);
+  assert.deepEqual(
+    edgesWith(3),
     open.map(({ conflict }) => LIGHT[conflict ? 'danger' : 'line-strong']),
     'dashed entries',
   );
@@ -414,9 +421,10 @@ const RARE = ['leaving', 'removed', 'learner', 'reach old', 'is leader'];
 
 test('a sample of runs', async () => {
   const seen = new Set<string>();
+  // In 5 the disks are slow.
   // In 11 only an old leader is left running, and in 21 the newest log has compacted an index that conflicts.
   // In 284 a server that is behind still has entries which the leader's snapshot covers.
-  for (const seed of [1, 11, 21, 284]) await checkRun(seed, seen);
+  for (const seed of [1, 5, 11, 21, 284]) await checkRun(seed, seen);
   expect([...seen]).toEqual(expect.arrayContaining(['quorum', 'became leader', 'old leader', 'superseded']));
   expect([...seen]).toEqual(expect.arrayContaining(['count of votes', 'no majority', 'packet', 'capsule']));
 });
