@@ -9,6 +9,7 @@ import { drawLogs } from '../../../www/src/publish/poster/logs/logs.js';
 import { drawRing } from '../../../www/src/publish/poster/ring/ring.js';
 import type { PosterMoment } from '../../../www/src/publish/poster/view.js';
 import { recordFigure } from '../../../www/src/publish/record-figure.js';
+import { STEPPED } from '../../../www/src/store/runs/arrival.js';
 import { scenarioJson } from '../../../www/src/store/sources/scenarios.js';
 import type { Mark } from '../../../www/src/ui/graphics/marks.js';
 import type { Language } from '../../../www/src/util/language.js';
@@ -27,7 +28,7 @@ export async function refusalLink(scenario: string): Promise<string> {
     const refusal = cluster.events().find(({ kind }) => kind === 'voteDenied');
     if (!refusal) throw new Error(`no vote is refused in ${scenario}: update tools/scripts/site/landing-rust.mjs`);
     cluster.seek(refusal.step);
-    return await cluster.link();
+    return `${await cluster.link()}&${STEPPED}`;
   } finally {
     cluster.dispose();
   }

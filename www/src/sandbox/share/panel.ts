@@ -2,7 +2,15 @@ import { type Cluster, EXPORT_FORMATS, type ExportFormat } from '../../engine.js
 import type { ShareCommand } from '../../store/commands/share-command.js';
 import { errorText, loadModule } from '../../store/failure.js';
 import { rulesEverOffOnBranch } from '../../store/queries/modified.js';
-import { addressOf, copy, copyAddress, isThisPage, LONG_LINK, MAX_LINK } from '../../store/sharing/addresses.js';
+import {
+  addressOf,
+  copy,
+  copyAddress,
+  isThisPage,
+  LONG_LINK,
+  MAX_LINK,
+  markModified,
+} from '../../store/sharing/addresses.js';
 import { embeddedLink, embedHtml, postUrl } from '../../store/sharing/embedding.js';
 import type { Mount } from '../../ui/panel.js';
 import { download, dragOut } from '../../util/download.js';
@@ -35,7 +43,10 @@ export const mount: Mount = (context) => {
   let isMakingLink = false;
   let exporting: ExportFormat | null = null;
 
-  const embedOf = async (cluster: Cluster) => embedHtml(await embeddedLink(cluster), 'full', store.state.home);
+  const embedOf = async (cluster: Cluster) => {
+    const isModified = rulesEverOffOnBranch(cluster).length > 0;
+    return embedHtml(markModified(await embeddedLink(cluster), isModified), 'full', store.state.home);
+  };
   const recording = (cluster: Cluster) => new Blob([cluster.pack()], { type: 'application/json' });
 
   async function linksOf(cluster: Cluster): Promise<Links> {

@@ -15,7 +15,8 @@ export const LONG_LINK = 2_048;
 export const MAX_LINK = MAX_HASH;
 
 /** Marks the link of a modified run, for people who read the link without opening it. */
-const MODIFIED = 'modified-raft';
+export const markModified = (link: string, isModified: boolean): string =>
+  isModified ? `${link}&modified-raft` : link;
 
 /** The URL of a run at its current moment, with the branches of the menu, the selection and the kind of sentence. */
 export async function addressOf(cluster: Cluster, { state }: Store, home: URL): Promise<string> {
@@ -28,7 +29,7 @@ export async function addressOf(cluster: Cluster, { state }: Store, home: URL): 
 
 /** Builds the full URL for a link's hash. A hash alone is no address, so an element without a home offers no link. */
 export function addressWith(link: string, isModified: boolean, home: URL): string {
-  const hash = isModified ? `${link}&${MODIFIED}` : link;
+  const hash = markModified(link, isModified);
   const isHere =
     home.origin === location.origin &&
     [home, new URL('.', home)].some(({ pathname }) => pathname === location.pathname);
