@@ -62,6 +62,8 @@ test.for<[text: string, reason: string, line: number, advice: string]>([
   ['servers A B C / change A B heal', 'commandAsName', 2, '"heal"'],
   ['servers A B C / add learner', 'roleAsName', 2, 'as learner'],
   ['servers A B / add C-E', 'oneMemberOnly', 2, 'change'],
+  ['servers 3 / change S3 to S4', 'unexpectedWord', 2, '"to"'],
+  ['servers 3 / change S1 S2 S3 to S4 S5 S6', 'unexpectedWord', 2, '"to"'],
   ['height 200 / height 300', 'setTwice', 2, '"height"'],
   ['show ring / show rows', 'setTwice', 2, '"show"'],
   ['show sequence diagram', 'sequenceDiagram', 1, '"sequence, diagram"'],
@@ -78,6 +80,9 @@ test.for([
   '> S1 says "yes." / > x is set',
   '> S1 wins / elect S1 / > and leads',
   '> S1 当选 / > 随后提交',
+  '> S1 当选 / > term 变为 2',
+  '> S1 leads / > commitIndex is still 0',
+  '> n1 leads / > n2 follows',
 ])('%s has two captions', (text) => {
   expect(parse(lines(text)).statements.filter(({ type }) => type === 'caption')).toHaveLength(2);
 });

@@ -7,6 +7,10 @@ import { textError } from '../reasons.js';
 import type { Statement } from '../script.js';
 
 const FINAL_PUNCTUATION = /[.!?:;…。！？：；][\p{Pe}\p{Pf}"'*`]*$/u;
+/** A name such as `commitIndex` or `n2` can begin a sentence. */
+const LOWER_CASE_WORD = /^\p{Ll}+(?![\p{L}\d_])/u;
+/** In Chinese, a Latin word in lower case can begin a sentence too. */
+const CHINESE = /\p{Script=Han}/u;
 const OPTION_AT_BRACKET = /^(\w+)[[({|]/;
 
 /** Lines by their numbers. */
@@ -54,7 +58,8 @@ export function refuseWrappedCaptions(statements: readonly Statement[]): void {
   const captions = statements.filter((one) => one.type === 'caption');
   for (const [at, { line, text }] of captions.entries()) {
     const next = captions[at + 1];
-    if (next?.line === line + 1 && /^\p{Ll}/u.test(next.text) && !FINAL_PUNCTUATION.test(text))
+    const mayBeComplete = FINAL_PUNCTUATION.test(text) || CHINESE.test(text);
+    if (next?.line === line + 1 && LOWER_CASE_WORD.test(next.text) && !mayBeComplete)
       throw inLine(line, textError('wrappedCaption', { meant: `> ${text} ${next.text}` }));
   }
 }

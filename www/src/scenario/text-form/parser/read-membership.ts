@@ -43,6 +43,8 @@ export function readOneMember(type: 'remove' | 'promote' | 'demote', line: Line)
 export function readChange(line: Line): Command {
   if (line.remaining[1] === 'to') line.accept('voters', 'membership', 'configuration');
   line.accept('to');
+  // `change S3 to S4` may name the old and the new voters, so it is no range.
+  if (line.remaining.includes('to')) throw line.error('unexpectedWord', { word: 'to', example: line.example }, 'to');
   expandRanges(line);
   const servers: Server[] = [];
   do {
