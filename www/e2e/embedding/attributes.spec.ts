@@ -50,6 +50,13 @@ test('"false" is no attribute and letter case is ignored, before and after the s
   await expect.poll(() => heights(page)).toEqual(reserved);
 });
 
+test('"false" overrides an option line', async () => {
+  const page = await post(element('source="autoplay&#10;loop&#10;elect S1" autoplay="false" loading="eager"'));
+  await expect.poll(() => heard(page)).toContain('ready');
+  await expect.poll(() => figure(page).getAttribute('loop')).toBe('');
+  await expect.poll(() => figure(page).getAttribute('autoplay')).toBeNull();
+});
+
 test.each([
   ['controls', 'non', 'none'],
   ['layout', 'sandbx', 'sandbox'],

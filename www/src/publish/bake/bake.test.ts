@@ -65,6 +65,15 @@ describe('attributes and files are read as the element reads them', () => {
     expect(plan.parts).toContain('buttons');
   });
 
+  test('"false" overrides a flag and the buttons of a file, and stays for the element', async () => {
+    const files = { 'a.raft': `autoplay\nloop\nbutton "Stop": crash S1\n${TEXT}` };
+    const markup = element('src="a.raft" show="logs" autoplay="false" allow="false"');
+    const { figures, notes, plan } = await bake(HEAD + markup, { files });
+    expect(notes).toEqual([]);
+    expect(figures[0]?.attribs).toMatchObject({ autoplay: 'false', allow: 'false', loop: '' });
+    expect(plan.parts).not.toContain('buttons');
+  });
+
   test.for([
     [{ do: { type: 'restart', server: 2 } }, 'S2 is not crashed'],
     [{ do: { type: 'clientWrite', client: 'a', key: 'a=b', value: '1' } }, '='],

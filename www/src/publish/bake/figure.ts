@@ -2,6 +2,7 @@
 
 import { decodeText } from '../../engine/formats/decode.js';
 import { checkAllow } from '../../scenario/presentation/allow.js';
+import { isTurnedOff } from '../../scenario/presentation/attribute-values.js';
 import { withLineEndAdvice } from '../../scenario/text-form/advice/line-ends.js';
 import { optionsIn, optionsInFile } from '../../scenario/text-form/options.js';
 import { checkKeywords } from '../../shell/keywords.js';
@@ -30,7 +31,11 @@ export async function bakeFigure(found: Found, prose: string[], addresses: Addre
   const isBlock = found.block !== undefined;
   const { recorded, baked, [SIZE]: _earlierSize, ...own } = found.attributes;
   const fileText = script ? '' : fileTextOf(own, addresses);
-  const given = { ...own, ...optionsInFile(fileText), ...own };
+  const merged = Object.entries({ ...own, ...optionsInFile(fileText), ...own });
+  const isOff = (name: string) => isTurnedOff(name, node.attribs[name] ?? null);
+  const given = Object.fromEntries(merged.filter(([name]) => !isOff(name)));
+  // The baked element reads the option lines again, so it keeps what overrides them.
+  const overrides = Object.fromEntries(merged.filter(([name]) => isOff(name)).map(([name]) => [name, 'false']));
   const language = languageIn(given.lang ?? closest(node.parent, '[lang]')?.attribs.lang ?? '');
   const withSource = (attributes: Attributes) => ({ ...attributes, ...(script && { source: script.text }) });
   // What an earlier run has baked is baked again, so that the pages always fit the files.
@@ -61,7 +66,7 @@ export async function bakeFigure(found: Found, prose: string[], addresses: Addre
     if (hasDefaultViews && figure.show !== WITHOUT_LOGS && !hasDrawing(needs.parts) && !hasEntries(runs))
       return await bakeFigure({ ...found, attributes: { ...found.attributes, show: WITHOUT_LOGS } }, prose, addresses);
     const { size, poster } = firstViewOf(recording, withText, needs.parts, language);
-    return { ...needs, baked: { attributes: { ...attributes, ...size }, recording, poster } };
+    return { ...needs, baked: { attributes: { ...attributes, ...overrides, ...size }, recording, poster } };
   } catch (error) {
     if (error instanceof NeedsEngine) return { parts: [], engine: error.message };
     throw withLineEndAdvice(error, script?.text ?? '');

@@ -7,11 +7,15 @@ export const KEYWORD_ATTRIBUTES = ['controls', 'layout', 'tab', 'theme', 'loadin
 
 export const takesKeyword = (name: string): boolean => KEYWORD_ATTRIBUTES.some((one) => one === name);
 
+/** Whether the page has turned a flag off, which also overrides an option line. */
+export const isTurnedOff = (name: string, value: string | null): boolean =>
+  FLAGS.includes(name) && value?.trim().toLowerCase() === 'false';
+
 /** Frameworks and templates write a flag as `"true"` or `"false"`. `null` stands for no attribute. */
 export function normalValue(name: string, value: string | null): string | null {
   if (value === null) return null;
   const word = value.trim().toLowerCase();
-  if (FLAGS.includes(name) && word === 'false') return null;
+  if (isTurnedOff(name, value)) return null;
   if (FLAGS.includes(name) && word === 'true') return '';
   // XHTML has no attributes without a value.
   if (name === 'controls' && word === name) return '';
