@@ -58,7 +58,7 @@ export async function run(dir, { folder: given = 'raft', engine = false, check =
       const bytes = site.read(path);
       if (!bytes) throw new Error('this page cannot be read');
       for (const note of baker.localAddresses(bytes)) log.note(path, note);
-      const plan = await baker.planPage(path, bytes, { folder, read: (one) => site.read(one) });
+      const plan = await baker.planPage(path, bytes, { folder, read: (one) => site.readSource(one) });
       for (const note of plan?.notes.toSorted((a, b) => (a.line ?? 0) - (b.line ?? 0)) ?? []) log.note(path, note);
       if (plan && plan.baked.length + plan.leftAlone > 0) plans.set(path, plan);
     });

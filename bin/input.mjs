@@ -30,10 +30,15 @@ export async function readBytes(file) {
   let size = 0;
   for await (const chunk of file === '-' ? process.stdin : createReadStream(file)) {
     size += chunk.length;
-    if (size > MAX_FILE_MIB * 2 ** 20) throw new Error(`the file has more than ${MAX_FILE_MIB} MiB, the size limit`);
+    checkSize(size, 'the file');
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);
+}
+
+/** @type {(bytes: number, subject: string) => void} */
+export function checkSize(bytes, subject) {
+  if (bytes > MAX_FILE_MIB * 2 ** 20) throw new Error(`${subject} has more than ${MAX_FILE_MIB} MiB, the size limit`);
 }
 
 /** @type {(bytes: Uint8Array) => Promise<string>} */

@@ -16,6 +16,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, posix, relative, sep } from 'node:path';
 import { CommandError } from './command.mjs';
+import { checkSize } from './input.mjs';
 
 const PAGE = /\.html?$/i;
 const DATA_FILE = /\.(xml|rss|atom|rdf|json)$/i;
@@ -95,6 +96,17 @@ export class SiteFolder {
    */
   read(path) {
     return this.#isInside(path) && this.#stat(path)?.isFile() ? readFileSync(join(this.root, path)) : undefined;
+  }
+
+  /**
+   * The same for a file that a figure names. One over the size limit is refused before it is read.
+   *
+   * @param {string} path
+   * @returns {Buffer | undefined}
+   */
+  readSource(path) {
+    if (this.#isInside(path)) checkSize(this.#stat(path)?.size ?? 0, path);
+    return this.read(path);
   }
 
   /**

@@ -268,6 +268,12 @@ test('a page that would lose an image stays as it was, and the others are baked'
   await expect(read('lossy/b.html')).resolves.toContain('<raft-playground');
 });
 
+test("a figure's file over the size limit is refused by its size", async () => {
+  const page = `${HEAD}<raft-playground src="a.raft"></raft-playground>`;
+  await write({ 'huge/index.html': page, 'huge/a.raft': '#'.repeat(2 ** 24 + 1) });
+  await expect(bake('huge')).rejects.toThrow(/exit code 1\n.*a\.raft has more than 16 MiB/s);
+});
+
 test('line ends that Git has converted are no edit', async () => {
   await write({ 'crlf/index.html': HEAD + fence(TEXT) });
   await bake('crlf');
