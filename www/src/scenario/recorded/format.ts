@@ -153,6 +153,7 @@ export function shapesFor(size: number, voters: number) {
         { type: text },
         { target: server, missing: serverList },
       )(json, path);
+      if (name === 'commit' && found.type === 'noQuorum') having({ missing: serverList })(json, path);
       worded(() => englishBlock[name](1, found as never), path);
       return found;
     });
