@@ -137,7 +137,9 @@ describe('texts, modules and challenges', () => {
     'exam set $seed of version $version stays',
     { tags: 'full' },
     async (stored) => {
-      expect(await exerciseSet(stored.seed, workshop.Workshop.shared(), stored.version)).toMatchObject(stored.set);
+      // An analysis of logs had an empty list of warnings, which is no part of a question or an answer.
+      const set = JSON.parse(JSON.stringify(stored.set).replaceAll(',"warnings":[]', ''));
+      expect(await exerciseSet(stored.seed, workshop.Workshop.shared(), stored.version)).toMatchObject(set);
     },
   );
 

@@ -313,7 +313,8 @@ fn harmless_irregularities_are_read() {
     for (text, operations, warning) in table {
         let file = parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         assert!(verdict(&file).holds() && file.history().operations.len() == operations, "{text}");
-        assert_eq!(Vec::from_iter(file.warnings().iter().map(ToString::to_string)).join("\n"), warning, "{text}");
+        let warnings: Vec<_> = file.warnings().iter().map(ToString::to_string).collect();
+        assert_eq!(warnings.join("\n"), warning, "{text}");
         assert_eq!(History::parse(&text).as_ref(), Ok(file.history()));
     }
 }

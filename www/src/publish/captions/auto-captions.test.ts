@@ -285,7 +285,10 @@ test.each(SCENARIOS)('captions do not change the run of %s', { tags: 'full' }, a
   run.runScript();
   const { figure, texts } = await post(run);
   expect(texts).not.toEqual([]);
-  expect(figure?.script).toBeDefined();
+  const replay = await open({ src: figure?.link });
+  replay.seek(replay.frame().header.headStep);
+  const events = eventsOf(run);
+  expect(eventsOf(replay).slice(0, events.length)).toEqual(events);
 });
 
 test('a run that is too long is left out of the address', () => {

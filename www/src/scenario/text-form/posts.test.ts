@@ -123,7 +123,8 @@ highlight #2
   testSample(BLOCKS)('runs: %s', async (block) => {
     using cluster = await open(block);
     expect(cluster.runScript()).toBe(true);
-    expect(cluster.problems()).toEqual([]);
+    const intended = block.includes('loses a write') ? [expect.stringContaining('(I28)')] : [];
+    expect(cluster.problems()).toEqual(intended);
   });
 });
 
