@@ -1,8 +1,8 @@
 // Challenges on a baseline design. Its engine is in the workshop module, so this file is imported on demand.
 
+import type { Scenario } from '../../www/src/analysis/index.js';
 import { BaselineRun } from '../../www/src/engine/baseline-run.js';
 import { ContrastCluster } from '../../www/src/engine/contrast.js';
-import type { Scenario } from '../../www/src/analysis/index.js';
 import type { Simulation } from './simulation.js';
 
 export async function openBaseline(scenario: Scenario): Promise<Simulation> {

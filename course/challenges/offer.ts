@@ -1,8 +1,8 @@
 // Turns the patterns that a challenge allows into the moves that make sense at the current step.
 
+import { type Frame, type FrameMessage, isSpare, KIND_NAMES } from '../../www/src/analysis/index.js';
 import { ROLE, STATUS } from '../../www/src/engine/frame.js';
 import { can, type Run } from '../../www/src/engine/run.js';
-import { type Frame, type FrameMessage, isSpare, KIND_NAMES } from '../../www/src/analysis/index.js';
 import { AUTO, combinations, contains, normalized, TARGETS } from './patterns.js';
 import type { Move, Pattern } from './types.js';
 

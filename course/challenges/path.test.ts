@@ -6,8 +6,8 @@ import { readPuzzle, readPuzzles, readTask } from '../../tools/scripts/site/chal
 import { readCurriculum } from '../../tools/scripts/site/course.mjs';
 import { readLesson } from '../../tools/scripts/site/lesson-files.mjs';
 import { untaughtAt } from '../../tools/scripts/site/path.mjs';
-import { can } from '../../www/src/engine/run.js';
 import { countBits, ROLE_NAMES } from '../../www/src/analysis/index.js';
+import { can } from '../../www/src/engine/run.js';
 import type { Lesson } from '../../www/src/scenario/lessons/lesson.js';
 import { Attempt } from './attempt.js';
 import { checkedChallenge } from './shape.js';
@@ -36,9 +36,7 @@ test.for(stops)('$id needs only what the path has taught', async ({ challenge, b
   const concepts = textsIn(challenge).join(' ').match(CONCEPTS) ?? [];
   expect(concepts.filter((concept) => !taught.includes(concept))).toEqual([]);
 
-  const scripts = before.map((id) =>
-    readFileSync(new URL(`../../scenarios/${id}.json`, import.meta.url), 'utf8'),
-  );
+  const scripts = before.map((id) => readFileSync(new URL(`../../scenarios/${id}.json`, import.meta.url), 'utf8'));
   const isShown = (type: string) => scripts.some((json) => json.includes(`"type": "${type}"`));
   expect(challenge.allow.filter(({ type }) => PROTOCOL_MOVES.includes(type) && !isShown(type))).toEqual([]);
 

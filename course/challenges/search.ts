@@ -1,7 +1,7 @@
 // Looks for moves that meet a goal with a lower score. It is a random local search, so finding none proves nothing.
 
-import { Random } from './exercises/random.js';
 import { Attempt } from './attempt.js';
+import { Random } from './exercises/random.js';
 import { isSameMove } from './patterns.js';
 import { bestMoves, scoreOf } from './score.js';
 import type { Challenge, Move } from './types.js';

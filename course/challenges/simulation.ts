@@ -1,8 +1,8 @@
 // What an attempt needs of a run, whichever engine is behind it.
 
+import type { Condition, EventView, Scenario } from '../../www/src/analysis/index.js';
 import type { RunWith } from '../../www/src/engine/run.js';
 import { Cluster } from '../../www/src/engine.js';
-import type { Condition, EventView, Scenario } from '../../www/src/analysis/index.js';
 import { loadModule } from '../../www/src/store/failure.js';
 
 /** An event of Raft or of a baseline design. */

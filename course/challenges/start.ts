@@ -1,8 +1,8 @@
 // Plays a challenge's run up to the position at which the learner takes over.
 
+import type { Scenario } from '../../www/src/analysis/index.js';
 import { refuse } from '../../www/src/engine/arguments.js';
 import { Cluster } from '../../www/src/engine.js';
-import type { Scenario } from '../../www/src/analysis/index.js';
 import { type Anchor, runKey } from '../../www/src/scenario/lessons/lesson.js';
 import { pageError } from '../../www/src/scenario/reasons.js';
 import { DEFAULT_JSON_VERSION } from '../../www/src/scenario/text-form/compiler/versions.js';

@@ -1,8 +1,8 @@
 // The challenge format, version 1, as `checkedChallenge` returns it. docs/course/challenges.md describes it for authors.
 
-import type { Position } from '../../www/src/scenario/presentation/story.js';
 import type { Action, Condition, RuleName, Scenario } from '../../www/src/analysis/index.js';
 import type { Bilingual } from '../../www/src/scenario/lessons/lesson.js';
+import type { Position } from '../../www/src/scenario/presentation/story.js';
 
 export const LEVELS = ['easy', 'medium', 'hard'] as const;
 

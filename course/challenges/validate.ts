@@ -1,12 +1,12 @@
 // Lets the engine check what a challenge says in the language of scenarios.
 
+import type { Action, ScriptStep } from '../../www/src/analysis/index.js';
 import * as is from '../../www/src/engine/arguments.js';
 import { failureOf, RaftError } from '../../www/src/engine/error.js';
 import { withoutPlace } from '../../www/src/engine/failure.js';
 import { can } from '../../www/src/engine/run.js';
 import { EVENT_KINDS } from '../../www/src/engine/views.js';
 import { parseHighlight } from '../../www/src/scenario/presentation/highlight.js';
-import type { Action, ScriptStep } from '../../www/src/analysis/index.js';
 import { pageError } from '../../www/src/scenario/reasons.js';
 import { Attempt } from './attempt.js';
 import { AUTO, actionOf, combinations, TARGETS } from './patterns.js';

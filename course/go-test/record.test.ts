@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { STALE_APPEND, STARTED, traceOf } from '../../www/testing/go-traces.js';
 import { chineseEvent } from '../../www/src/i18n/zh/events.js';
 import { displayOf } from '../../www/src/scenario/presentation/display.js';
 import { RecordedRun } from '../../www/src/scenario/recorded/recorded-run.js';
 import { History } from '../../www/src/views/diagram/history.js';
+import { STALE_APPEND, STARTED, traceOf } from '../../www/testing/go-traces.js';
 import { recordLabRun } from './record.js';
 import type { Line } from './trace.js';
 

@@ -1,7 +1,7 @@
 // Replays a trace, and derives the steps and events of a recorded run from it.
 
-import type { EventData } from '../../www/src/engine/catalog/types.js';
 import type { Words } from '../../www/src/analysis/index.js';
+import type { EventData } from '../../www/src/engine/catalog/types.js';
 import type { GivenEvent } from '../../www/src/scenario/recorded/format.js';
 import type { GivenStep } from '../../www/src/scenario/recorded/writer.js';
 import type { Move, Packet } from './packets.js';

@@ -148,8 +148,7 @@ test('every problem names a lesson and an invariant that exist', () => {
   const values = new Proxy(given, { get: (_, name: string) => given[name] ?? 1 });
   for (const code of CODES) {
     const { lesson, invariant } = problem(code, values as never);
-    if (lesson)
-      expect(existsSync(new URL(`../content/lessons/${lesson}.yaml`, import.meta.url)), lesson).toBe(true);
+    if (lesson) expect(existsSync(new URL(`../content/lessons/${lesson}.yaml`, import.meta.url)), lesson).toBe(true);
     if (invariant) expect(INVARIANTS.map(([id]) => id)).toContain(invariant);
   }
 });

@@ -1,7 +1,7 @@
 // The data of the grader: trials, scripted tests and results.
 
-import type { Fact } from '../../www/src/engine/catalog/types.js';
 import type { RuleId } from '../../www/src/analysis/algorithm/rules.js';
+import type { Fact } from '../../www/src/engine/catalog/types.js';
 import type { Context, Entry, Message, Role, SavedState, Snapshot } from './interface.js';
 
 export type * from './interface.js';

@@ -1,14 +1,13 @@
 // Plays every run of a lesson and checks its text against it. The tests and `npm run lesson` use this.
 
+import { recentOperations } from '../../www/src/analysis/clients/requests.js';
+import type { Scenario } from '../../www/src/analysis/index.js';
+import { KIND_NAMES } from '../../www/src/analysis/index.js';
+import { subjectOf } from '../../www/src/debugger/panel/moment.js';
 import { BaselineRun } from '../../www/src/engine/baseline-run.js';
 import { ContrastCluster } from '../../www/src/engine/contrast.js';
 import type { Run } from '../../www/src/engine/run.js';
 import { Cluster } from '../../www/src/engine.js';
-import { recentOperations } from '../../www/src/analysis/clients/requests.js';
-import { hasMessage, type Target, targetsOf } from '../../www/src/scenario/presentation/highlight.js';
-import { hasReached, type Moment, type Story } from '../../www/src/scenario/presentation/story.js';
-import type { Scenario } from '../../www/src/analysis/index.js';
-import { KIND_NAMES } from '../../www/src/analysis/index.js';
 import {
   type Bilingual,
   type Lesson,
@@ -17,13 +16,14 @@ import {
   runKey,
   versusOf,
 } from '../../www/src/scenario/lessons/lesson.js';
-import { subjectOf } from '../../www/src/debugger/panel/moment.js';
+import { hasMessage, type Target, targetsOf } from '../../www/src/scenario/presentation/highlight.js';
+import { hasReached, type Moment, type Story } from '../../www/src/scenario/presentation/story.js';
+import { lessonStory, type ScriptedRun, scriptedRun } from '../../www/src/store/story/lesson-story.js';
 import { DRAWINGS } from '../../www/src/views/drawings/registry.js';
 import { Losses } from '../../www/src/views/ring/messages/losses.js';
-import { lessonStory, type ScriptedRun, scriptedRun } from '../../www/src/store/story/lesson-story.js';
 import { Workshop } from '../../www/src/workshop.js';
-import { baselineState, raftState } from './describe.js';
 import { comparisonProblems, type Side, sidesOf } from './comparisons.js';
+import { baselineState, raftState } from './describe.js';
 import { type Extension, unnamedExtensions, withoutExtensions } from './extensions.js';
 import { checkedLesson } from './shape.js';
 

@@ -1,14 +1,14 @@
 // Checks that each pair of a lesson's runs has a comparison, and that its pictures show what its verdicts say.
 
-import type { Run } from '../../www/src/engine/run.js';
 import { recentOperations } from '../../www/src/analysis/clients/requests.js';
 import { staleReads } from '../../www/src/analysis/clients/stale-reads.js';
 import { isSafetyProperty } from '../../www/src/analysis/cluster/invariants.js';
-import { type Highlight, parseHighlight, reveals, targetsOf } from '../../www/src/scenario/presentation/highlight.js';
-import type { Moment } from '../../www/src/scenario/presentation/story.js';
+import type { Run } from '../../www/src/engine/run.js';
 import { factLine, factOf, operationOf } from '../../www/src/scenario/lessons/comparison.js';
 import { type ComparisonViews, comparisonViews, viewOfFact } from '../../www/src/scenario/lessons/comparison-views.js';
 import { type Bilingual, type Comparison, type Lesson, versusOf } from '../../www/src/scenario/lessons/lesson.js';
+import { type Highlight, parseHighlight, reveals, targetsOf } from '../../www/src/scenario/presentation/highlight.js';
+import type { Moment } from '../../www/src/scenario/presentation/story.js';
 import { readData } from '../../www/src/ui/cluster/facts.js';
 import type { OpenedRun } from './check.js';
 

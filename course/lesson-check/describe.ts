@@ -1,8 +1,8 @@
 // The state of a run as a few lines of text, for authors of lessons.
 
+import type { OperationView } from '../../www/src/analysis/index.js';
 import type { ContrastCluster } from '../../www/src/engine/contrast.js';
 import type { Cluster } from '../../www/src/engine.js';
-import type { OperationView } from '../../www/src/analysis/index.js';
 
 const SHOWN = 14;
 

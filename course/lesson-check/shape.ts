@@ -1,5 +1,5 @@
-import * as is from '../../www/src/engine/arguments.js';
 import { ALGORITHM_RULES } from '../../www/src/analysis/algorithm/rules.js';
+import * as is from '../../www/src/engine/arguments.js';
 import { EXTRA_VIEWS, FACTS, type Lesson } from '../../www/src/scenario/lessons/lesson.js';
 import { MAIN_VIEWS } from '../../www/src/scenario/lessons/main-view.js';
 

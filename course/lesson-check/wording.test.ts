@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readCurriculum } from '../../tools/scripts/site/course.mjs';
 import { readLesson } from '../../tools/scripts/site/lesson-files.mjs';
-import { parseHighlight } from '../../www/src/scenario/presentation/highlight.js';
 import type { Lesson, Prediction } from '../../www/src/scenario/lessons/lesson.js';
 import { mainViewOf } from '../../www/src/scenario/lessons/main-view.js';
+import { parseHighlight } from '../../www/src/scenario/presentation/highlight.js';
 
 const IDS: string[] = readCurriculum().chapters.flatMap(({ lessons }) => lessons);
 const asked = IDS.flatMap((id) => Object.values((readLesson(id) as Lesson).runs))
@@ -49,9 +49,9 @@ test.each<[RegExp, string]>([
     ...IDS.flatMap((id) => [`course/content/lessons/${id}.yaml`, `scenarios/${id}.json`]),
     'course/content/lessons/course/glossary.yaml',
   ];
-  expect(
-    files.filter((file) => avoided.test(readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8'))),
-  ).toEqual([]);
+  expect(files.filter((file) => avoided.test(readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8')))).toEqual(
+    [],
+  );
 });
 
 test('a step that shows the logs and names a client highlights one, so that its request is shown', () => {

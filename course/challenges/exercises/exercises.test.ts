@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
-import { sized } from '../../../www/testing/sized.js';
 import { Workshop } from '../../../www/src/workshop.js';
+import { sized } from '../../../www/testing/sized.js';
 import { type Exercise, exerciseSet, MAX_SEED, parseSeed, VERSIONS, type Version } from './exercises.js';
 
 const workshop = new Workshop();

@@ -1,7 +1,7 @@
 // Lets the learner make the offered moves on the stage.
 
-import type { Run } from '../../../www/src/engine/run.js';
 import type { Selection } from '../../../www/src/analysis/index.js';
+import type { Run } from '../../../www/src/engine/run.js';
 import type { Actor } from '../../../www/src/ui/actor.js';
 import type { MenuContent, MenuItem } from '../../../www/src/ui/controls/menu.js';
 import { type Move, subjectOf } from '../index.js';

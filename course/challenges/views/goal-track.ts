@@ -1,8 +1,8 @@
 // The progress towards the goal, at the top of the stage.
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { can } from '../../../www/src/engine/run.js';
 import type { EventView } from '../../../www/src/analysis/index.js';
+import { can } from '../../../www/src/engine/run.js';
 import { countedMoves, type Part, subjectOf } from '../index.js';
 import type { Board } from './board.js';
 import { outcomeOf } from './outcome.js';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { testSample } from '../../../www/testing/sample.js';
 import { en } from '../../../www/src/i18n/en/index.js';
 import { zh } from '../../../www/src/i18n/zh/index.js';
+import { testSample } from '../../../www/testing/sample.js';
 import { Attempt, type Challenge, checkedChallenge } from '../index.js';
 import { outcomeOf } from './outcome.js';
 

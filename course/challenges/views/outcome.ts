@@ -1,9 +1,9 @@
 // Says what came of a move, in the Sandbox's sentences about its decisive steps.
 
+import type { EventView } from '../../../www/src/analysis/index.js';
 import { ROLE } from '../../../www/src/engine/frame.js';
 import { can, type Run } from '../../../www/src/engine/run.js';
 import type { Strings } from '../../../www/src/i18n/index.js';
-import type { EventView } from '../../../www/src/analysis/index.js';
 import { describeStep } from '../../../www/src/narration/steps/describe-step.js';
 import { languageIn } from '../../../www/src/util/language.js';
 import type { PlayedMove } from '../index.js';

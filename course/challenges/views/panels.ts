@@ -1,14 +1,14 @@
 // The panels of a challenge that follow the run as it moves.
 
 import { html, nothing, render } from 'lit';
+import { mainViolation, PAPER_PROPERTIES } from '../../../www/src/analysis/cluster/invariants.js';
+import { isSpareIn } from '../../../www/src/analysis/cluster/spares.js';
+import type { EventView } from '../../../www/src/analysis/index.js';
 import type { BaselineRun } from '../../../www/src/engine/baseline-run.js';
 import { can, type Run } from '../../../www/src/engine/run.js';
 import type { ContrastWords } from '../../../www/src/i18n/en/contrast.js';
 import { languageIn, type Strings } from '../../../www/src/i18n/index.js';
-import { mainViolation, PAPER_PROPERTIES } from '../../../www/src/analysis/cluster/invariants.js';
-import { isSpareIn } from '../../../www/src/analysis/cluster/spares.js';
 import type { Position } from '../../../www/src/scenario/presentation/story.js';
-import type { EventView } from '../../../www/src/analysis/index.js';
 import { storyTrack } from '../../../www/src/ui/controls/story-track.js';
 import { icon } from '../../../www/src/ui/icons.js';
 import type { PanelContext, RunPanel } from '../../../www/src/ui/panel.js';

@@ -1,7 +1,7 @@
 // Where on the cluster each move is made.
 
-import type { Run } from '../../../www/src/engine/run.js';
 import { KIND_NAMES, type Selection } from '../../../www/src/analysis/index.js';
+import type { Run } from '../../../www/src/engine/run.js';
 import { type Attempt, type Move, subjectOf } from '../index.js';
 
 /** The fields of an action that name a server. */

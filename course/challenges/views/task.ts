@@ -2,14 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { selectOnce } from '../../../www/src/ui/controls/select-once.js';
-import {
-  bestMoves,
-  countedMoves,
-  type Part,
-  type PartStatus,
-  type PlayedMove,
-  scoreOf,
-} from '../index.js';
+import { bestMoves, countedMoves, type Part, type PartStatus, type PlayedMove, scoreOf } from '../index.js';
 import type { Board } from './board.js';
 import { outcomeOf } from './outcome.js';
 

@@ -3,11 +3,11 @@
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, parse } from 'node:path';
 import { CommandError } from '../../../bin/command.mjs';
+import { decode, integer, readBytes, UsageError } from '../../../bin/input.mjs';
+import { statusLine } from '../../../bin/status-line.mjs';
 import { hasRun, reportWithoutRun, runLimited } from './grade-limited.mjs';
 import { GRADER, run as runHere } from './grade-run.mjs';
 import { describeFailure, describeIncomplete, describeNotes, describePass } from './grade-text.mjs';
-import { decode, integer, readBytes, UsageError } from '../../../bin/input.mjs';
-import { statusLine } from '../../../bin/status-line.mjs';
 
 /** @import { Progress, Source, Stage, TestInfo } from '../../../www/src/grader.js' */
 /** @import { Values } from '../../../bin/command.mjs' */

@@ -1,7 +1,7 @@
 // What the wordings share. The manual lists each code with its doc comment, under the first line of its file.
 
-import type { Fact } from '../../../www/src/engine/catalog/types.js';
 import type { RuleId } from '../../../www/src/analysis/algorithm/rules.js';
+import type { Fact } from '../../../www/src/engine/catalog/types.js';
 import type { Pair } from '../symptoms/consequences.js';
 import type { Message } from '../types.js';
 

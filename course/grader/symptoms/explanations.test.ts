@@ -1,8 +1,8 @@
 // A message says only what happened in its run, and names the line that did it.
 
 import { describe, expect, test } from 'vitest';
-import { describeFailure } from '../cli/grade-text.mjs';
 import * as grader from '../../../www/src/grader.js';
+import { describeFailure } from '../cli/grade-text.mjs';
 import { grade } from '../grade.js';
 import { replay } from '../replay.js';
 import { plantedBug } from '../testing/bugs.js';
