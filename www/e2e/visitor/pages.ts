@@ -96,7 +96,10 @@ export interface RecentList {
 
 /** Each row has a second button, which deletes it. */
 const openers = (dialog: Locator): Locator =>
-  dialog.getByRole('listitem').getByRole('button').filter({ hasNotText: /^Delete$/ });
+  dialog
+    .getByRole('listitem')
+    .getByRole('button')
+    .filter({ hasNotText: /^Delete$/ });
 
 export const RECENT_RUNS: RecentList = {
   async open(page) {
