@@ -71,7 +71,7 @@ describe('attributes and files are read as the element reads them', () => {
     const { figures, notes, plan } = await bake(HEAD + markup, { files });
     expect(notes).toEqual([]);
     expect(figures[0]?.attribs).toMatchObject({ autoplay: 'false', allow: 'false', loop: '' });
-    expect(plan.parts).not.toContain('buttons');
+    expect(plan.parts).not.toContain('play');
   });
 
   test.for([

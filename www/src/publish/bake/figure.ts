@@ -34,7 +34,7 @@ export async function bakeFigure(found: Found, prose: string[], addresses: Addre
   const merged = Object.entries({ ...own, ...optionsInFile(fileText), ...own });
   const isOff = (name: string) => isTurnedOff(name, node.attribs[name] ?? null);
   const given = Object.fromEntries(merged.filter(([name]) => !isOff(name)));
-  // The baked element reads the option lines again, so it keeps what overrides them.
+  // Whatever reads the option lines again, such as the baked element, needs what overrides them.
   const overrides = Object.fromEntries(merged.filter(([name]) => isOff(name)).map(([name]) => [name, 'false']));
   const language = languageIn(given.lang ?? closest(node.parent, '[lang]')?.attribs.lang ?? '');
   const withSource = (attributes: Attributes) => ({ ...attributes, ...(script && { source: script.text }) });
@@ -55,7 +55,7 @@ export async function bakeFigure(found: Found, prose: string[], addresses: Addre
     // With `start`, the author has chosen the first picture.
     const attributes: Attributes = { ...given, ...(!('start' in given || 'rest' in given) && { rest: '' }) };
     const quorums = prose.includes('quorums') && { highlight: 'quorums' };
-    const recording = await record({ ...withSource(attributes), ...quorums }, addresses);
+    const recording = await record({ ...withSource(attributes), ...overrides, ...quorums }, addresses);
     const runs = runsIn(recording);
     const figure = optionsOf(attributes);
     // The buttons and their room come from the text, wherever it is written.

@@ -286,6 +286,7 @@ test.each(SCENARIOS)('captions do not change the run of %s', { tags: 'full' }, a
   const { figure, texts } = await post(run);
   expect(texts).not.toEqual([]);
   const replay = await open({ src: figure?.link });
+  expect(captionMoments(replay)).toHaveLength(texts.length);
   replay.seek(replay.frame().header.headStep);
   const events = eventsOf(run);
   expect(eventsOf(replay).slice(0, events.length)).toEqual(events);

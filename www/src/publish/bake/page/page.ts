@@ -87,7 +87,7 @@ export async function planPage(path: string, bytes: Uint8Array, site: Site): Pro
     try {
       check(found, source);
       const outcome = await bakeFigure(found, prose(found.node, found.attributes.id), addresses);
-      if (outcome.baked) plan.notes.push(...(await warningsOf(found, addresses)));
+      if (outcome.baked) plan.notes.push(...(await warningsOf(found, outcome.baked.attributes, addresses)));
       add(plan, found, outcome);
       if (outcome.baked) replaced.push(found);
     } catch (error) {
@@ -122,8 +122,8 @@ function check({ node, block, attributes, script }: Found, { encoding = 'UTF-8' 
     );
 }
 
-async function warningsOf(found: Found, addresses: Addresses): Promise<Note[]> {
-  const { attributes, script } = found;
+async function warningsOf(found: Found, attributes: Found['attributes'], addresses: Addresses): Promise<Note[]> {
+  const { script } = found;
   const { src } = attributes;
   const file = script || src === undefined || src.startsWith('#') ? undefined : addresses.read(src);
   const srcText = file && decodeText(file);
