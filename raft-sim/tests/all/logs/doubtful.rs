@@ -42,6 +42,7 @@ fn a_name_alone_is_an_empty_log_unless_it_may_be_a_title() {
         ("@\nS4:", "S1,S2,S3,S4"),
         ("@\nnew server:", "S1,S2,S3,new server"),
         ("old leader:\nS2: 1\nS3: 1", "old leader,S2,S3"),
+        ("leader: 1 2\nfollower 1:\nfollower 2:", "leader,follower 1,follower 2"),
         ("alice: 1\nbob:\ncarol: 1", "alice,bob,carol"),
         ("alice: 1\ncrashed:\ncarol: 1", "unusualName 2"),
         ("S1: 1\nzed:\nS3: 1", "unusualName 2"),

@@ -57,7 +57,8 @@ pub(super) fn check_names(rows: &[Row<'_>]) -> Result<(), ParseError> {
             let may_name_one = name.split(' ').any(label::is_role) && row.length() == 1;
             fills_gap || !(may_be_title || may_name_one)
         } else if kind == Kind::Role {
-            has_roles || (fills_gap && has_log)
+            // If only the leader has entries, there is no pattern, but `follower 1:` is still a server.
+            has_roles || (fills_gap && has_log) || (pattern.is_none() && ordinal(name).is_some())
         } else {
             pattern.is_none() || (kind == Kind::Server && ordinal(name) == Some(id(at)))
         }
