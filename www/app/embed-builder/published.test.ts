@@ -8,6 +8,8 @@ import { COMMANDS } from '../../src/store/commands/handlers.js';
 import { addressOf as sandboxLink } from '../../src/store/sharing/addresses.js';
 import { embeddedLink, embedHtml, postUrl } from '../../src/store/sharing/embedding.js';
 import type { Store } from '../../src/store/store.js';
+import { captionMoments } from '../../src/store/story/story.js';
+import { openCluster } from '../../testing/open-cluster.js';
 import { openSandbox, play, reload, runOf, stepOf } from '../../testing/sandbox-store.js';
 import { seedsUpTo, sized } from '../../testing/sized.js';
 import { addressOf, type Choices, choicesFor, figureOf, withCaptions } from './choices.js';
@@ -198,3 +200,13 @@ test.each(seedsUpTo(sized({ ci: 8, full: 60 })))(
     user.store.dispose();
   },
 );
+
+test('the labels and notes of a text’s later lines are not published', async () => {
+  using run = await openCluster({
+    script: 'servers 3\nelect S1\n> One.\nappend secret1x\nnote S1 secret2x\n> Two.',
+  });
+  run.seek(captionMoments(run)[0]?.step ?? expect.unreachable());
+  const { choices } = await withCaptions(choicesFor(new URL(await postUrl(run, HOME))), 'en');
+  expect(valuesIn(choices.display ?? '')).toEqual(['secret1x', 'secret2x']);
+  expect(await decode((await publishedTexts(choices)).join(' '))).toEqual([]);
+});

@@ -26,7 +26,8 @@ interface Cut extends Position {
 /** `figure` is that of the choices. */
 export async function publish(choices: Choices, figure: BuiltFigure, example: string): Promise<Published> {
   const { source, run, annotations } = choices;
-  const addressFor = (one: Choices) => addressOf({ ...one, runId: undefined }, example) ?? '';
+  // Only the Sandbox uses these two. The display data has the labels and notes of the whole run, also from after the figure's end.
+  const addressFor = (one: Choices) => addressOf({ ...one, runId: undefined, display: undefined }, example) ?? '';
   if (source !== 'run' || !run?.src?.startsWith('#')) return { figure, address: addressFor(choices) };
   const { src } = run;
   const cut = await findCut(figure);
