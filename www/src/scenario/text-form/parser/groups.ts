@@ -73,7 +73,7 @@ function separatorOf(gap: string): Separator {
 
 /**
  * The kinds of separator that may stand between groups. A list with one kind is one group. Otherwise it is the widest kind, and also
- * any kind that is rarer.
+ * any kind that is rarer. "and" may join the servers of a group as well as separate groups, so a comma is always its rival.
  */
 function outerSeparators(items: Item[]): Separator[] {
   const between = items.slice(1).map(({ separator }) => separator);
@@ -82,7 +82,8 @@ function outerSeparators(items: Item[]): Separator[] {
   const count = (kind: Separator): number => between.filter((one) => one === kind).length;
   const [widest, ...others] = SEPARATORS.filter((kind) => count(kind) > 0);
   if (!widest || widest === 'bracket' || others.length === 0) return ['bracket'];
-  return [widest, ...others.filter((kind) => count(kind) < count(widest))];
+  const isRival = (kind: Separator): boolean => count(kind) < count(widest) || (widest === 'and' && kind === ', ');
+  return [widest, ...others.filter(isRival)];
 }
 
 /** The groups, each with spaces between its items. */
