@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
 import { en } from '../i18n/en/index.js';
 import { describeStep } from '../narration/steps/describe-step.js';
+import { captionMoments } from '../store/story/story.js';
 import type { Mark } from '../ui/graphics/marks.js';
 import { drawRows } from '../views/rows/rows.js';
 import { record } from './markdown/recorder.js';
@@ -100,6 +101,17 @@ test('after every disk is wiped, an entry that equals an old one is not committe
   expect(spoken.rows).toContain('entry 1, term 1, no-op, not committed');
 });
 
+test('a snapshot after a wipe shows its own values, also at the index of an earlier one', async () => {
+  const text = `${WRITTEN}; snapshot S1; > One.; wipe S1 S2 S3; restart S1 S2 S3; elect S1; write x = 2; snapshot S1; > Two.`;
+  using run = await openCluster({ script: text.replaceAll('; ', '\n') });
+  const states = captionMoments(run).map(({ step }) => {
+    run.seek(step);
+    const { marks } = drawRows({ run, story: null, highlight: [], t: en }, { width: 650, palette: LIGHT });
+    return textsOf(marks).filter((text) => /^x=/.test(text));
+  });
+  expect(states).toEqual([['x=1'], ['x=2']]);
+});
+
 test('a forced snapshot shows its values, also if it holds entries that were never applied', async () => {
   const { rows } = await viewsAfter(`${WRITTEN}; crash S2 S3; write x = 2; force S1; restart S1; highlight snapshot`);
   expect(rows).toContain('Snapshot of S1 (index 3, term 1): x=2');
@@ -107,6 +119,7 @@ test('a forced snapshot shows its values, also if it holds entries that were nev
 
 test.for([
   ['crash S2 S3; remove S2; try remove S3', 'remove S3', 'refused: change pending'],
+  ['crash S1; try add S4', 'add S4 as learner', 'refused: no leader'],
   ['crash S1 S2; try demote S1', 'demote S1', 'refused: no leader'],
 ] as const)('"%s" shows the refused request until the operator acts again', async ([lines, request, answer]) => {
   const { spoken } = await viewsAfter(`${WRITTEN}; ${lines}`);

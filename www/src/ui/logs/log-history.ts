@@ -4,11 +4,11 @@ import {
   configurationIndexes,
 } from '../../analysis/cluster/configurations.js';
 import { latestEvents } from '../../analysis/events/latest-events.js';
-import type { EventView, LogEntryView, LogWindow } from '../../analysis/index.js';
+import type { EventView, FrameServer, LogEntryView, LogWindow } from '../../analysis/index.js';
 import { EntryHistory, isSameEntry } from '../../analysis/logs/entry-history.js';
 import type { Run } from '../../engine/run.js';
 import type { Overwritten } from '../../scenario/presentation/log-cells.js';
-import { findSnapshotState, type SnapshotState } from './snapshots.js';
+import { findSnapshotState, type SnapshotState, snapshotKey } from './snapshots.js';
 
 /** Only a server's latest truncations leave a trace. */
 const MAX_TRUNCATIONS = 4;
@@ -25,7 +25,7 @@ export class LogHistory {
   readonly #history: EntryHistory;
   #truncations: EntryHistory['truncations'] = [];
   readonly #configurations = new Map<string, Configuration>();
-  /** By server, last index and the server's status. */
+  /** By `snapshotKey`. */
   readonly #snapshots = new Map<string, SnapshotState | null>();
 
   /** Truncations before the event `firstId` leave no trace. */
@@ -58,11 +58,11 @@ export class LogHistory {
     );
   }
 
-  /** The state in a server's snapshot, which ends at `index`. `null` if no step of the run shows it. */
-  snapshotState(server: number, index: number): SnapshotState | null {
-    // The values of a forced snapshot may be unknown until its server has started.
-    const key = `${server} ${index} ${this.#run.frame().servers[server - 1]?.status}`;
-    if (!this.#snapshots.has(key)) this.#snapshots.set(key, findSnapshotState(this.#run, server, index));
+  /** The state in a server's snapshot. `null` if no step of the run shows it. */
+  snapshotState(server: FrameServer): SnapshotState | null {
+    const { id, lastIncludedIndex } = server;
+    const key = snapshotKey(this.#run, server);
+    if (!this.#snapshots.has(key)) this.#snapshots.set(key, findSnapshotState(this.#run, id, lastIncludedIndex));
     return this.#snapshots.get(key) ?? null;
   }
 

@@ -82,7 +82,7 @@ export function readLogs(source: LogSource, { first, count }: { first: number; c
       labels: new Map([...described].map(([index, { labels }]) => [index, labels])),
       ...(showsSnapshots &&
         log.lastIncludedIndex >= first && {
-          snapshotState: stateText(history.snapshotState(id, log.lastIncludedIndex), t),
+          snapshotState: stateText(history.snapshotState(server), t),
         }),
       committed: new Set(log.entries.filter((entry) => commits.isCommitted(entry, logs)).map(({ index }) => index)),
       superseded: new Set(

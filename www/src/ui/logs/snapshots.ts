@@ -1,6 +1,8 @@
 // What a snapshot holds, and what its cell says.
 
-import type { LogWindow } from '../../analysis/index.js';
+import { latestEvents } from '../../analysis/events/latest-events.js';
+import type { FrameServer, LogWindow } from '../../analysis/index.js';
+import type { EventQuery } from '../../engine/cluster.js';
 import { atHead, can, type Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 
@@ -12,6 +14,19 @@ export interface SnapshotState {
 
 const MAX_KEYS = 12;
 const MAX_RESTARTS = 64;
+
+/** Identifies the snapshot that a server has at a step of the current branch, so that its state can be cached. */
+export function snapshotKey(
+  run: Run,
+  { id, lastIncludedIndex, status }: FrameServer,
+  step = run.frame().header.step,
+): string {
+  // After a wipe or a forced recovery, the same index may hold other values.
+  const query: EventQuery = { server: id, kinds: ['wiped', 'forced'] };
+  const [reset] = step === run.frame().header.step ? latestEvents(run, query) : run.at(step).lastEvents(query);
+  // The values of a forced snapshot may be unknown until its server has started.
+  return `${id} ${lastIncludedIndex} ${status} ${reset?.id}`;
+}
 
 /** A run does not list the keys of a finished snapshot, so they are read at the step at which the server took or installed it. */
 export function findSnapshotState(

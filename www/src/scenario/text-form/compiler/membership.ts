@@ -87,7 +87,7 @@ export class Membership {
     const { leader: server } = await draft.look(leadership);
     const { voters, learners } = server
       ? await draft.look((cluster) => cluster.inspect(server).configuration)
-      : { voters: named, learners: [] as number[] };
+      : { voters: line.type === 'add' ? [] : named, learners: [] as number[] };
     const joining = named.find((one) => !voters.includes(one) && !learners.includes(one));
     const asLearner = joining === undefined ? undefined : { addLearner: joining };
     const change = {

@@ -2,20 +2,15 @@
 
 import type { FrameServer } from '../../../analysis/index.js';
 import type { Run } from '../../../engine/run.js';
-import { findSnapshotState, type SnapshotState } from '../../../ui/logs/snapshots.js';
+import { findSnapshotState, type SnapshotState, snapshotKey } from '../../../ui/logs/snapshots.js';
 
 const found = new WeakMap<Run, Map<string, SnapshotState | null>>();
 
 /** The snapshot that a server has at `step`. Finding it takes a search through the run, so the result is kept. */
-export function snapshotOf(
-  run: Run,
-  { id, lastIncludedIndex, status }: FrameServer,
-  step: number,
-): SnapshotState | null {
+export function snapshotOf(run: Run, server: FrameServer, step: number): SnapshotState | null {
   const known = found.get(run) ?? new Map<string, SnapshotState | null>();
   found.set(run, known);
-  // The values of a forced snapshot may be unknown until its server has started.
-  const key = `${run.frame().header.branch} ${id} ${lastIncludedIndex} ${status}`;
-  if (!known.has(key)) known.set(key, findSnapshotState(run, id, lastIncludedIndex, step));
+  const key = `${run.frame().header.branch} ${snapshotKey(run, server, step)}`;
+  if (!known.has(key)) known.set(key, findSnapshotState(run, server.id, server.lastIncludedIndex, step));
   return known.get(key) ?? null;
 }
