@@ -1,7 +1,7 @@
 // @module-tag basic
 
 import { expect, test } from 'vitest';
-import { Cluster } from '../../engine.js';
+import { type Action, Cluster } from '../../engine.js';
 import { partitionOf } from '../offer.js';
 import { findPreviousChange, nextChange } from './changes.js';
 
@@ -20,6 +20,19 @@ test('a write is stored everywhere, committed, and committed everywhere', async 
   cluster.client('A').put('x', '1');
   const count = (field: 'lastIndex' | 'commitIndex') => cluster.frame().servers.filter((s) => s[field] === 2).length;
   expect(atChanges(cluster, () => `${count('lastIndex')} ${count('commitIndex')}`)).toEqual(['5 0', '5 1', '5 5']);
+});
+
+test.for([
+  { type: 'wipe', server: 1 },
+  { type: 'force', servers: [1] },
+] satisfies Action[])('$type is a change, also at a server that has crashed', async (action) => {
+  using cluster = await paper(1);
+  cluster.advance(600);
+  cluster.crash(1);
+  cluster.act(action);
+  const { step } = cluster.frame().header;
+  cluster.step();
+  expect(findPreviousChange(cluster)).toBe(step);
 });
 
 test('the answer to a read is a change', async () => {

@@ -38,7 +38,7 @@ const KINDS: readonly EventView['kind'][] = [
   'violated',
 ];
 const SNAPSHOT_KINDS: typeof KINDS = ['logCompacted', 'appendRejected', 'progressChanged', 'delivered'];
-const FAULTS: readonly Action['type'][] = ['partition', 'cut', 'heal', 'pause', 'resume'];
+const FAULTS: readonly Action['type'][] = ['partition', 'cut', 'heal', 'pause', 'resume', 'wipe', 'force'];
 
 /**
  * Steps to the next change. It never looks ahead, because an action before a recorded step would start a branch.
