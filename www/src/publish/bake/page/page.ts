@@ -118,7 +118,7 @@ function check({ node, block, attributes, script }: Found, { encoding = 'UTF-8' 
   }
   if ([script?.text, ...Object.values(attributes)].join().includes('\ufffd'))
     throw new Error(
-      `this figure has a character that is not valid ${encoding}; save the page as UTF-8, or correct its charset`,
+      `this figure has a character that is not valid ${encoding}; save the page as UTF-8, or declare its charset within the first 1,024 bytes`,
     );
 }
 
