@@ -215,7 +215,7 @@ fn outcome(text: &str) -> Result<bool, String> {
 /// Goal: the logs of two clients, one after the other, get a verdict only if `:time` gives the same one as the lines.
 #[test]
 fn a_verdict_that_depends_on_the_order_is_refused() {
-    for clock in ["?", "0.?5", "\"2025-03-01T10:00:0?Z\""] {
+    for clock in ["?", "0.?5", "?.5e-06", "\"2025-03-01T10:00:0?Z\"", "\"2025-03-01 10:00:0?.5\"", "\"10:00:0?\""] {
         let timed = |process: u8, fields: &str, times: [u8; 2]| {
             let [call, end] = times.map(|time| format!("{fields} :time {}", clock.replace('?', &time.to_string())));
             operation(&call, &end).replace(":process 0", &format!(":process {process}"))
@@ -233,6 +233,43 @@ fn a_verdict_that_depends_on_the_order_is_refused() {
         assert_eq!(outcome(&(write.clone() + &read("1", [5, 8]))), Ok(true), "{clock}");
         assert_eq!(outcome(&(read("7", [7, 8]) + &write)), Ok(false), "{clock}");
     }
+}
+
+#[test]
+fn times_are_compared_by_their_value_however_they_are_written() {
+    let history = |first: &str, second: &str, times: [&str; 4]| {
+        let timed = |fields: &str, at: usize| format!("{fields} :time {}", times[at]);
+        let later = operation(&timed(second, 2), &timed(second, 3)).replace(":process 0", ":process 1");
+        operation(&timed(first, 0), &timed(first, 1)) + &later
+    };
+    let (write, read) = (":f :write :value 1", ":f :read :value nil");
+    for times in [
+        ["9.5e-06", "0.0012", "0.002", "3"],
+        ["9500000.0", "9900000.0", "1.05E7", "11000000"],
+        [
+            "\"2025-03-01T10:00:00+08:00\"",
+            "\"2025-03-01T10:00:00.5+08:00\"",
+            "\"2025-03-01T02:00:01Z\"",
+            "\"2025-03-01T02:00:02Z\"",
+        ],
+    ] {
+        assert_eq!(outcome(&history(write, read, times)), Ok(false), "{times:?}");
+        let [a, b, c, d] = times;
+        assert_eq!(outcome(&history(read, write, [c, d, a, b])), Err("line 3: :time".to_owned()), "{times:?}");
+    }
+}
+
+#[test]
+fn a_key_is_not_taken_for_an_id() {
+    let on = |field: &str, f: &str, key: u8, value: u8| echoed(&format!(":f :{f} :{field} :r{key} :value {value}"));
+    let writes = |field: &str| (0..20).map(|key| on(field, "write", key, key)).collect::<String>();
+    let refused = |field: &str| Err(format!("line 3: :{field}"));
+    // Many keys are written, and one is read back.
+    assert_eq!(outcome(&(writes("name") + &on("name", "read", 3, 3))), refused("name"));
+    // A usual name of the key counts even if no value repeats, or if an invocation lacks the field.
+    assert_eq!(outcome(&(writes("register") + &on("register", "read", 99, 19))), refused("register"));
+    let partly = echoed(":f :write :value 1") + &writes("register") + &on("register", "read", 3, 3);
+    assert_eq!(outcome(&partly), refused("register"));
 }
 
 #[test]

@@ -3,6 +3,8 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
+use chrono::{DateTime, Utc};
+
 use super::super::history::History;
 use super::super::jsonl::in_line;
 use super::event::Event;
@@ -10,11 +12,12 @@ use super::form::Form;
 use crate::base::error::SimError;
 use crate::base::reasons;
 
-/// A field is an id or a timestamp, and no key, if it has more than `FEW_VALUES` and a new one in this share of the operations.
-const ID_PERCENT: usize = 90;
+/// A field is an id, and no key, if it has a new value in every operation, and more values than this.
 const FEW_VALUES: usize = 10;
-/// The digits of a `:time` that count after its decimal point.
-const FRACTION_DIGITS: usize = 9;
+/// Where other tools put the key. Such a field is never an id, and may be a key even if some invocations lack it.
+const KEY_FIELDS: [&str; 7] = ["k", "keys", "register", "object", "path", "variable", "var"];
+/// A `:time` counts to nine decimal places.
+const TIME_SCALE: u32 = 1_000_000_000;
 
 /// Collects what may give a file another reading.
 #[derive(Default)]
@@ -23,8 +26,9 @@ pub(super) struct Evidence {
     times: Vec<u128>,
     /// The error that names the first line on which the time decreases.
     first_decrease: Option<SimError>,
-    /// The unknown fields that every invocation has. `None` before the first one.
-    fields: Option<Vec<Field>>,
+    /// The unknown fields that every invocation has, and those of `KEY_FIELDS` that any has.
+    fields: Vec<Field>,
+    invocations: usize,
 }
 
 struct Field {
@@ -68,11 +72,20 @@ impl Evidence {
 
     /// Notes the unknown fields of an invocation.
     pub(super) fn add_invocation(&mut self, event: &Event<'_>) {
-        let new = |name: &str| Field { name: name.to_owned(), values: Vec::new(), first_change: None };
-        let fields = self.fields.get_or_insert_with(|| event.others.iter().map(|(name, _)| new(name)).collect());
-        fields.retain_mut(|field| {
-            let Some((_, value)) = event.others.iter().find(|(name, _)| *name == field.name) else { return false };
-            let value = fingerprint(value);
+        for (name, _) in &event.others {
+            let may_be_key = self.invocations == 0 || names_key(name);
+            if may_be_key && self.fields.iter().all(|field| field.name != *name) {
+                let values = vec![fingerprint(&Form::Nil); self.invocations];
+                self.fields.push(Field { name: name.to_string(), values, first_change: None });
+            }
+        }
+        self.invocations += 1;
+        self.fields.retain_mut(|field| {
+            let value = match event.others.iter().find(|(name, _)| *name == field.name) {
+                Some((_, value)) => fingerprint(value),
+                None if names_key(&field.name) => fingerprint(&Form::Nil),
+                None => return false,
+            };
             if field.values.first().is_some_and(|first| *first != value) {
                 field.first_change.get_or_insert(event.line);
             }
@@ -90,10 +103,10 @@ impl Evidence {
         let as_key = |Field { name, values, first_change }| {
             let error = in_line(first_change?, reasons::ambiguous_key().at(format!(":{name}")));
             let count = distinct(&values).len();
-            let is_id = count > FEW_VALUES && count * 100 > values.len() * ID_PERCENT;
+            let is_id = count > FEW_VALUES && count == values.len() && !names_key(&name);
             (!is_id).then_some(Alternative { values, error })
         };
-        Readings { order, keys: self.fields.into_iter().flatten().filter_map(as_key).collect() }
+        Readings { order, keys: self.fields.into_iter().filter_map(as_key).collect() }
     }
 }
 
@@ -132,18 +145,27 @@ pub(super) fn fingerprint(value: &impl Hash) -> u64 {
     hasher.finish()
 }
 
+fn names_key(field: &str) -> bool {
+    KEY_FIELDS.contains(&field)
+}
+
 /// A number that orders integers, decimals and ISO 8601 timestamps. Jepsen writes -1 for a time that it does not know.
 fn time_in(form: &Form<'_>) -> Option<u128> {
+    let scaled = |whole: i64| Some(u128::try_from(whole).ok()? * u128::from(TIME_SCALE));
     let text = match form {
-        Form::Integer(time) => return Some(u128::try_from(*time).ok()? * 10_u128.pow(FRACTION_DIGITS as u32)),
-        Form::Number(text) => *text,
+        Form::Integer(time) => return scaled(*time),
+        // Clojure marks its big numbers with a letter.
+        Form::Number(text) => text.trim_end_matches(['M', 'N']),
         Form::String(text) => text,
         _ => return None,
     };
-    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-    let fraction =
-        fraction.chars().take_while(char::is_ascii_digit).chain(std::iter::repeat('0')).take(FRACTION_DIGITS);
-    whole.chars().filter(char::is_ascii_digit).chain(fraction).collect::<String>().parse().ok()
+    if let Ok(number) = text.parse::<f64>() {
+        return (number >= 0.0).then(|| (number * f64::from(TIME_SCALE)) as u128);
+    }
+    // Timestamps without a zone, or without a date too, are compared as if they shared them.
+    let forms = [text.to_owned(), format!("{text}Z"), format!("1970-01-01T{text}Z")];
+    let time = forms.iter().find_map(|form| form.parse::<DateTime<Utc>>().ok())?;
+    Some(scaled(time.timestamp())? + u128::from(time.timestamp_subsec_nanos()))
 }
 
 fn distinct<T: Copy + Ord>(values: &[T]) -> Vec<T> {
