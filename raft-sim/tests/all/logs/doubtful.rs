@@ -69,6 +69,9 @@ fn a_server_that_is_not_named_like_the_others_is_refused() {
         ("@\nLeader: 1, 2", "unusualName 4"),
         ("@\nold leader: 2", "unusualName 4"),
         ("@\n7", "unusualName 4"),
+        ("S1: [1 1]\nS2: [1]\ncrashed: [2]", "unusualName 3"),
+        ("S1: [1 1]\nS2: [1]\npartition: [1 2]", "unusualName 3"),
+        ("alice: 1 1\nbob: 1\nlagging: 3", "unusualName 3"),
         ("i: 1 2 3\na: 1\nb: 1", "unusualName 1"),
         ("1 1\n1\ncrashed: 2", "unusualName 3"),
         ("alice: 1\nbob: 1\ncrashed: 3", "unusualName 3"),
@@ -93,6 +96,13 @@ fn ordinary_names_are_read() {
         ("节点一：1\n节点二：1\n节点三：1", "节点一,节点二,节点三"),
         ("[[1,1],[],[1]]", "S1,S2,S3"),
         ("A. 1 1\nB. 1\nC. -", "A,B,C"),
+        ("New York: 1 1 2\nLondon: 1 1\nTokyo: 1", "New York,London,Tokyo"),
+        ("primary: 1 1 2\nreplica 1: 1 1\nreplica 2: 1", "primary,replica 1,replica 2"),
+        ("L: 1 1 2\nF1: 1 1\nF2: 1", "L,F1,F2"),
+        ("领导者: 1 1 2\n节点1: 1 1\n节点2: 1", "领导者,节点1,节点2"),
+        ("us-east-1: 1 1 2\nus-east-2: 1 1\neu-west-1: 1", "us-east-1,us-east-2,eu-west-1"),
+        (r#"{"a": [1, 1, 2], "b": [1, 1], "x": [1]}"#, "a,b,x"),
+        (r#"[{"id": "us-east-1", "log": [1, 1]}, {"id": "eu-west-1", "log": [1]}]"#, "us-east-1,eu-west-1"),
     ]);
 }
 

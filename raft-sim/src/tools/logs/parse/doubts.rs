@@ -1,5 +1,7 @@
 //! Refuses a text whose rows can be read as logs, but may mean something else.
 
+use std::mem::discriminant;
+
 use super::label::{self, Kind};
 use super::pattern::{Pattern, ordinal};
 use super::row::{Row, unbracketed};
@@ -37,6 +39,13 @@ pub(super) fn check_names(rows: &[Row<'_>]) -> Result<(), ParseError> {
         is_lettered && ordinals.len() > 1 && nearby == 1
     };
     let has_roles = names().any(|name| fits(Some(name)) && label::kind(name) == Kind::Role);
+    // `us-east-1` and `eu-west-2` share no word. Beside `S1`, another word and a number is a name only if all logs are lists.
+    let allows_other_words = rows.iter().all(|row| unbracketed(row.body).is_some())
+        || names().all(|name| label::kind(name) == Kind::Unknown);
+    let is_counted_alike = |name: &str| {
+        let own = Pattern::of(Some(name));
+        own.is_counted() && pattern.as_ref().map(discriminant) == Some(discriminant(&own))
+    };
     let is_server = |at: usize, row: &Row<'_>| {
         // It stands where a number is missing, as above `S2` and `S3`.
         let fills_gap = (at + 1..rows.len()).any(|later| rows[later].label.and_then(ordinal) == Some(id(later)));
@@ -46,6 +55,8 @@ pub(super) fn check_names(rows: &[Row<'_>]) -> Result<(), ParseError> {
         let has_log = row.length() > 0 || unbracketed(row.body).is_some();
         if label::is_note(name) {
             false
+        } else if allows_other_words && is_counted_alike(name) && kind != Kind::Title {
+            true
         } else if fits(Some(name)) {
             !is_far_letter(name) && (kind != Kind::Title || label::stem(name).is_some() || rows.len() == 1)
         } else if is_leader(name) {
@@ -83,5 +94,5 @@ pub(super) fn check_terms(rows: &[Row<'_>]) -> Result<(), ParseError> {
 }
 
 fn is_leader(name: &str) -> bool {
-    name.eq_ignore_ascii_case("leader")
+    ["leader", "l", "primary", "master", "领导者", "领导人"].contains(&name.to_lowercase().as_str())
 }

@@ -21,7 +21,7 @@ const HEADINGS: &str = "before after initial final current now given input outpu
                         solution assume 如下 之前 之后 初始 当前 已知 提示";
 /// Words of a note or a heading about servers, which name none: `crashed: 3`.
 const NOTES: &str = "crashed down dead failed offline stopped killed restarted partitioned isolated disconnected unreachable \
-                     slow up alive online running survivors winner winners elected voters answer answers points score \
+                     slow lagging behind up alive online running survivors winner winners elected voters answer answers points score \
                      宕机 故障 离线 存活 剩余 答案 得分";
 /// What marks a server that has no vote.
 const NON_VOTERS: &str = "learner non-voter nonvoter non-voting nonvoting observer 学习者 观察者 无投票权";

@@ -15,7 +15,6 @@ pub(super) enum Pattern {
     Words {
         is_capitalized: bool,
         is_ascii: bool,
-        is_phrase: bool,
     },
 }
 
@@ -31,7 +30,6 @@ impl Pattern {
             Self::Words {
                 is_capitalized: name.starts_with(char::is_uppercase),
                 is_ascii: name.starts_with(|c: char| c.is_ascii()),
-                is_phrase: name.contains(' '),
             }
         }
     }
