@@ -170,3 +170,25 @@ describe('an extra argument', () => {
     expect(cluster.view().servers.map(({ status }) => status)).toEqual(['up', 'paused', 'paused']);
   });
 });
+
+test('without vote stickiness, a wipe is not the certain cause of a stale lease read', async () => {
+  using cluster = await Cluster.create({
+    servers: 3,
+    spares: 1,
+    seed: 1,
+    options: { leaseDriftPermille: 10 },
+    rules: { voteStickiness: false, preVote: false },
+  });
+  const leader = cluster.waitFor(() => cluster.leader());
+  const rival = (leader % 3) + 1;
+  cluster.wipe(4);
+  cluster.client('a').put('x', '1');
+  cluster.advance(100);
+  cluster.cut(leader, rival);
+  cluster.waitFor(() => cluster.inspect(rival).role === 'leader');
+  cluster.cut(leader, (rival % 3) + 1);
+  cluster.client('b').put('x', '2', { server: rival });
+  cluster.waitFor(() => cluster.history()[1]?.outcome);
+  cluster.act({ type: 'clientRead', client: 'c', key: 'x', server: leader, mode: 'lease' });
+  expect(cluster.violations().map(({ text }) => text)).toEqual([expect.stringContaining('one possible cause')]);
+});
