@@ -71,7 +71,7 @@ impl FailureShrinker {
             return Err(thrown(reasons::outside_range(0, limits::MAX_SEED, seed).at("seed")));
         }
         let rules = rules(&without).map_err(thrown)?;
-        let fault_rates = FaultRates::parse(fault_rates).map_err(|error| thrown(error.at("dials")))?;
+        let fault_rates = FaultRates::parse(fault_rates).map_err(|error| thrown(error.at("faultRates")))?;
         let chaos = Chaos::new(style, seed as u64).with_fault_rates(&fault_rates).guided(guided);
         let trial = Trial::of(chaos, &rules);
         let mut trial = if diagnose { trial.diagnosed() } else { trial };

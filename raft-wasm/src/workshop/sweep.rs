@@ -33,7 +33,7 @@ impl SweepRunner {
             seeds: seed(first)..seed(end),
             styles: styles.collect::<Result<_, _>>().map_err(thrown)?,
             without: rules(&without).map_err(thrown)?,
-            fault_rates: FaultRates::parse(fault_rates).map_err(|error| thrown(error.at("dials")))?,
+            fault_rates: FaultRates::parse(fault_rates).map_err(|error| thrown(error.at("faultRates")))?,
             guided,
             ..SweepConfig::default()
         };

@@ -261,6 +261,6 @@ function fieldAt(path: string): string | null {
   if (path === 'seeds[0]') return 'first';
   if (path.startsWith('seeds')) return 'count';
   if (path.startsWith('style')) return 'style';
-  if (path.startsWith('dials')) return 'faultRates';
+  if (path.startsWith('faultRates')) return 'faultRates';
   return path.startsWith('without') ? 'rules' : null;
 }
