@@ -298,7 +298,6 @@ export class Workshop {
   /**
    * Analyzes logs given as the term of each entry, one server per line (`S1: 1 1 2`): who can win an election, which entries
    * survive, and whether Raft can produce them. Unreadable text rejects with `invalidArgument` and `LogsErrorDetails`.
-   * The result's `warnings` name the lines that may have been misread.
    */
   async analyzeLogs(text: string, options: LogsOptions & Hooks = {}): Promise<LogsAnalysis> {
     const [rest, hooks] = split(options);

@@ -1,5 +1,5 @@
 // Reads the moves of a run, for "Your actions" and for the sentence below the cluster. Nothing is kept beside the run, so a
-// link, a reload and a replay tell the same.
+// link, a reload and a replay give the same list.
 
 import type { Marker } from '../../analysis/index.js';
 import { askedBy, goalNote } from '../../analysis/membership-request.js';
