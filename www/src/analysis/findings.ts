@@ -55,6 +55,8 @@ export type Finding =
   | { kind: 'staleLeader'; server: number; term: number; newer: number; newerTerm: number }
   /** A member's term is above the leader's, so its next reply deposes the leader. */
   | { kind: 'laterTerm'; server: number; term: number; leader: number }
+  /** A follower lacks entries that it had acknowledged, so this leader cannot replicate to it. */
+  | { kind: 'lostEntries'; server: number; leader: number }
   | { kind: 'electing'; server: number; term: number; of: VoterSet; have: number; need: number; pre: boolean }
   /** A server's election timer ran out and started no election. */
   | { kind: 'extraTimeout'; server: number; cause: ExtraTimeoutCause }

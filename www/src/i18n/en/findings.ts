@@ -44,6 +44,8 @@ export function findingInEnglish(found: Finding): string {
       return `S${found.server} still acts as the leader of term ${found.term}, but S${found.newer} is the leader of term ${found.newerTerm}.`;
     case 'laterTerm':
       return `S${found.server} is already in term ${found.term}. Leader S${found.leader} will step down when a reply tells it so.`;
+    case 'lostEntries':
+      return `S${found.server} has lost entries that it had acknowledged, and leader S${found.leader} does not send them again. Remove S${found.server}, and add an empty server as a learner.`;
     case 'electing':
       return `S${found.server} ${found.pre ? `runs a pre-vote for term ${found.term}` : `is a candidate in term ${found.term}`} and has ${found.have} of the ${found.need} votes needed${amongVoters(found.of)}.`;
     case 'extraTimeout':

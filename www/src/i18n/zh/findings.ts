@@ -44,6 +44,8 @@ export function findingInChinese(found: Finding): string {
       return `S${found.server} 仍自认为是任期 ${found.term} 的 Leader，但 S${found.newer} 已是任期 ${found.newerTerm} 的 Leader。`;
     case 'laterTerm':
       return `S${found.server} 已进入任期 ${found.term}。Leader S${found.leader} 从响应中得知后就会退位。`;
+    case 'lostEntries':
+      return `S${found.server} 丢失了已确认的日志条目，而 Leader S${found.leader} 不会重发这些条目。请把 S${found.server} 移出集群，再添加一个空节点作为 Learner。`;
     case 'electing':
       return `S${found.server} ${found.pre ? `正在为任期 ${found.term} 预投票` : `是任期 ${found.term} 的 Candidate`}：${amongVoters(found.of)}已得 ${found.have} 票，需要 ${found.need} 票。`;
     case 'extraTimeout':

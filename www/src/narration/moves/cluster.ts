@@ -4,6 +4,7 @@ import { isFault } from '../../analysis/action-kinds.js';
 import { isJoint } from '../../analysis/cluster/configurations.js';
 import { hasSameVoters } from '../../analysis/cluster/membership.js';
 import { type FrameServer, isSpare } from '../../analysis/index.js';
+import { hasLostEntries } from '../../analysis/logs/lost-entries.js';
 import { isCandidate, isUp } from '../../analysis/reach/connectivity.js';
 import { STATUS } from '../../engine/frame.js';
 import { describeStepDown } from './elections.js';
@@ -42,7 +43,12 @@ export function findObstacle(now: Situation): string | undefined {
   if (network.leader) return undefined;
   const running = network.voters.filter(isUp);
   const tally = network.tally(running);
-  if (tally.have < tally.need) return words.tooFewUp(tally);
+  if (tally.have < tally.need) {
+    const leftOut = frame.servers.filter((server) => isUp(server) && isLeftOut(now, server));
+    // Those servers run, and count themselves as voters.
+    const areTwoSets = leftOut.some((server) => !network.voters.includes(server));
+    return areTwoSets ? words.forcedTooFewUp(now.names(leftOut), leftOut.length) : words.tooFewUp(tally);
+  }
   // A flapping link comes back by itself.
   if (running.some((a) => running.some((b) => frame.link(a.id, b.id)?.flapping))) return undefined;
   if (frame.servers.some((server) => network.canLead(server))) {
@@ -188,16 +194,19 @@ export function describeProgress(now: Situation, id: number): string[] {
   const server = now.server(id);
   if (!leader || leader === server || !isUp(server)) return [];
   const names = [now.name(server), now.name(leader)] as const;
-  if (!members.includes(server)) return [words.notMember(names[0])];
+  if (!members.includes(server)) return [(isLeftOut(now, server) ? words.leftOut : words.notMember)(names[0])];
   if (!network.reachedBy(leader).includes(server))
     return describeUnreached(now, now.concernsLinks ? undefined : [server]);
   if (isCandidate(server)) return [words.askForVotes(names[0], 1)];
   if (server.term > leader.term) return [words.challenged(names[1], names[0], 1)];
+  if (hasLostEntries(now.run.frame(), leader, server)) return [words.lostEntries(...names)];
   if (server.leader === leader.id) return [(hasCaughtUpWith(server, leader) ? words.caughtUp : words.behind)(...names)];
   // A server forgets its leader when it campaigns.
   const hasLost = now.since('electionLost').some((one) => one.server === id && one.preVote && one.term > leader.term);
   return [hasLost ? words.preVoteFailed(...names) : words.waitsForLeader(...names)];
 }
+
+const isLeftOut = ({ network }: Situation, { id }: FrameServer): boolean => network.membership.leftOut.includes(id);
 
 const hasCaughtUpWith = (server: FrameServer, leader: FrameServer): boolean =>
   server.lastIndex === leader.lastIndex && server.lastTerm === leader.lastTerm;

@@ -49,6 +49,23 @@ test('a removal says how to stop the campaigns, and later moves do not mention t
   expect(move(run, { type: 'timeout', server: 3 })(100)).toContain(UNAWARE);
 });
 
+test('a wiped follower is not said to be catching up', async () => {
+  const restart = move(await after(WRITE, { type: 'wipe', server: 3 }), { type: 'restart', server: 3 });
+  expect(restart(1_000)).toBe('S3 has lost entries that it had acknowledged, and S2 does not send them again.');
+  expect(restart(0, zh)).toBe('S3 丢失了已确认的日志条目，而 S2 不会重发这些条目。');
+});
+
+test('the servers that a forced recovery left out are said to use the old voters', async () => {
+  const force: Action = { type: 'force', servers: [1] };
+  expect(move(await after(crash(3), crash(4), crash(5)), force)(0)).toBe(
+    'Too few of the forced voters are running, and S2 still uses the old voters.',
+  );
+  const recovered = await after(...[2, 3, 4, 5].map(crash), force, { type: 'restart', server: 1 });
+  expect(move(recovered, { type: 'restart', server: 2 })(0)).toBe(
+    'S2 still uses the voters from before the forced recovery.',
+  );
+});
+
 test('a removal also names the servers that were removed earlier and still campaign', async () => {
   const removal = move(await after(remove(3)), remove(4));
   expect(removal(50)).toBe(`S4 is removed. ${UNAWARE} Crash it to stop that.`);

@@ -106,6 +106,8 @@ export const en = {
     tally.have === 0
       ? `No ${NOUNS[tally.of]} is running.`
       : `Only ${outOf(tally.have, tally)} ${tally.have === 1 ? 'is' : 'are'} up, and ${needed(tally)}.`,
+  forcedTooFewUp: (servers: string, count: number) =>
+    `Too few of the forced voters are running, and ${servers} still ${count === 1 ? 'uses' : 'use'} the old voters.`,
   tooFewConnected: (tally: Tally) =>
     `The largest connected group has only ${outOf(tally.have, tally)}, and ${needed(tally)}.`,
   nobodyElectable: 'No running server can get enough votes.',
@@ -164,6 +166,8 @@ export const en = {
     `${capitalise(servers, count)} cannot reach the leader, ${leader}.`,
   waitsForLeader: (server: string, leader: string) => `${server} has not heard from the leader, ${leader}, yet.`,
   behind: (server: string, leader: string) => `${server} does not have all of ${leader}’s log yet.`,
+  lostEntries: (server: string, leader: string) =>
+    `${server} has lost entries that it had acknowledged, and ${leader} does not send them again.`,
   caughtUp: (server: string, leader: string) => `${server} follows ${leader}, and has a copy of its whole log.`,
   sendsSnapshot: (server: string, leader: string) =>
     `${leader} no longer has the entries that ${server} lacks, so it sends its snapshot.`,
@@ -177,6 +181,7 @@ export const en = {
   notCompacted: 'No log has become shorter.',
 
   notMember: (server: string) => `${server} is not in the cluster.`,
+  leftOut: (server: string) => `${server} still uses the voters from before the forced recovery.`,
   notAdded: (server: string) => `${server} has not been added to the cluster.`,
   silentLearner: (server: string) => `${server} is a learner, and gets no vote while it does not answer.`,
   replaced: (leaving: string, joining: string, count: number) =>
@@ -316,6 +321,7 @@ export const zh: typeof en = {
     tally.have > 0
       ? `${totalZh(tally)}中只有 ${tally.have} 个在运行，${neededZh(tally)}。`
       : `${tally.total === 1 ? `唯一的${NOUNS_ZH[tally.of]}` : `所有${NOUNS_ZH[tally.of]}都`}已停止运行。`,
+  forcedTooFewUp: (servers) => z`强制恢复后的投票成员中，正在运行的不足多数派，而 ${servers} 仍在使用旧的成员配置。`,
   tooFewConnected: (tally) => `${totalZh(tally)}中最多只有 ${tally.have} 个能互相通信，${neededZh(tally)}。`,
   nobodyElectable: '运行中的节点都拿不到足够的选票。',
   irreplaceable: (leader) => z`${leader} 凑不齐多数派，但仍有 Follower 收到它的心跳，所以谁也取代不了它。`,
@@ -359,6 +365,7 @@ export const zh: typeof en = {
   cutOff: (servers, leader) => z`${servers} 的消息到不了 Leader ${leader}。`,
   waitsForLeader: (server, leader) => z`${server} 还没收到 Leader ${leader} 的消息。`,
   behind: (server, leader) => z`${server} 的日志还没追上 ${leader}。`,
+  lostEntries: (server, leader) => z`${server} 丢失了已确认的日志条目，而 ${leader} 不会重发这些条目。`,
   caughtUp: (server, leader) => z`${server} 跟随 ${leader}，已有完整的日志副本。`,
   sendsSnapshot: (server, leader) => z`${server} 缺少的日志已被 ${leader} 压缩，所以 ${leader} 改发快照。`,
   sentSnapshot: (server, leader) => z`${server} 缺少的日志已被 ${leader} 压缩，所以它收到的是快照。`,
@@ -369,6 +376,7 @@ export const zh: typeof en = {
   notCompacted: '没有日志被压缩。',
 
   notMember: (server) => z`${server} 不在集群中。`,
+  leftOut: (server) => z`${server} 仍在使用强制恢复之前的成员配置。`,
   notAdded: (server) => z`${server} 还没有加入集群。`,
   silentLearner: (server) => z`Learner ${server} 没有响应，所以不能获得投票权。`,
   replaced: (leaving, joining) => z`${joining} 已替换 ${leaving}。`,

@@ -12,3 +12,10 @@ test('a server counts as removed once a majority stores its removal, and a spare
   run.advance(200);
   expect(countMembers(run)).toMatchObject({ leaving: 0, removed: 1 });
 });
+
+test('the servers that a forced recovery left out are still counted', async () => {
+  using run = await Cluster.create({ servers: 5, spares: 2, seed: 1 });
+  run.advance(500);
+  run.force([1]);
+  expect(countMembers(run)).toEqual({ members: 5, leaving: 0, removed: 0 });
+});

@@ -43,6 +43,18 @@ test('a healthy cluster waits for a client, and nothing is stuck', async () => {
   expect(findings(scene()).some(stops)).toBe(false);
 });
 
+test('a wiped follower is stuck until another server leads', async () => {
+  const id = await led();
+  const [wiped = 0, next = 0] = others(id);
+  cluster.wipe(wiped);
+  cluster.restart(wiped);
+  cluster.advance(1_000);
+  expect(findings(scene())).toEqual([{ kind: 'lostEntries', server: wiped, leader: id }]);
+  cluster.transferLeadership(next);
+  cluster.advance(1_000);
+  expect(findings(scene())).toMatchObject([{ kind: 'idle', leader: next }]);
+});
+
 test('no quorum: have 2, need 3, missing those that are down, and restarting them helps', async () => {
   const id = await led();
   const [a = 0, b = 0, c = 0] = others(id);

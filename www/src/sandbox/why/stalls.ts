@@ -15,6 +15,7 @@ import {
   type Marker,
   type ServerView,
 } from '../../analysis/index.js';
+import { hasLostEntries } from '../../analysis/logs/lost-entries.js';
 import { unknownCommit } from '../../analysis/logs/unknown-commit.js';
 import { isUp } from '../../analysis/reach/connectivity.js';
 import { Reach } from '../../analysis/reach/reach.js';
@@ -65,7 +66,12 @@ export function findings(scene: Scene): Finding[] {
     ...losses(scene, up),
     ...otherLeaders(frame, leader),
     ...(leader
-      ? [...challengers(scene, up, leader), ...commit(scene, leader), ...transfer(frame, leader)]
+      ? [
+          ...challengers(scene, up, leader),
+          ...lostEntries(frame, up, leader),
+          ...commit(scene, leader),
+          ...transfer(frame, leader),
+        ]
       : [...election(scene, up), ...extraTimeouts(scene, up)]),
     ...reads(scene),
   ];
@@ -334,6 +340,11 @@ function commit(scene: Scene, leader: FrameServer): Finding[] {
   const standing = isOldLeader(leader, scene.frame, peers) && { isOld: true };
   return [...found, { kind: 'notCommitted', leader: leader.id, ...standing, index, of, have, need, missing: lacking }];
 }
+
+const lostEntries = (frame: Frame, up: readonly FrameServer[], leader: FrameServer): Finding[] =>
+  up
+    .filter((server) => hasLostEntries(frame, leader, server))
+    .map(({ id }) => ({ kind: 'lostEntries', server: id, leader: leader.id }));
 
 function laggard(scene: Scene, leader: FrameServer, id: number, index: number): Missing {
   const server = scene.frame.servers[id - 1] as FrameServer;

@@ -51,7 +51,7 @@ export const cluster: typeof english = {
   cardAt: (client, server) => `${client} 访问 ${server}`,
   clientsNotShown: (count) => `${count} 个客户端未显示`,
   clientLabel: (name, server, request) => `客户端 ${name}${server === null ? '' : `，访问 S${server}`}：${request}`,
-  operator: '运维',
+  operator: '管理员',
   change: {
     addLearner: (server) => `添加 Learner S${server}`,
     addVoter: (server) => `添加投票成员 S${server}`,
