@@ -7,6 +7,7 @@ import { describeStep } from '../narration/steps/describe-step.js';
 import { captionMoments } from '../store/story/story.js';
 import type { Mark } from '../ui/graphics/marks.js';
 import { drawRows } from '../views/rows/rows.js';
+import { sequenceOf, traceOf } from '../views/sequence/rows.js';
 import { record } from './markdown/recorder.js';
 import { stillAt } from './picture/picture.js';
 import { LIGHT } from './poster/colours.js';
@@ -128,6 +129,13 @@ test.for([
     expect(spoken[view]).toContain(`${request} → ${answer}`);
     expect(later.spoken[view]).not.toContain('refused');
   }
+});
+
+test('the sequence view tells a wipe and a forced recovery from a crash', async () => {
+  const { scene } = await viewsAfter(`show sequence; ${WRITTEN}; wipe S2; crash S3; force S3`);
+  const trace = traceOf(scene).readTo(scene.run.frame().header.step);
+  const notes = sequenceOf(trace, [], scene).rows.flatMap((row) => (row.kind === 'note' ? row.text : []));
+  expect(notes.slice(-3)).toEqual(['disk wiped', 'crashes', 'forced recovery']);
 });
 
 test('a live run shows a refused request too', async () => {

@@ -83,6 +83,7 @@ export function changeText(
 ): string {
   const words = wordsOf(t);
   const isNewRole = after.look !== before.look || after.isLearner !== before.isLearner;
+  for (const { kind } of events) if (kind === 'wiped' || kind === 'forced') return words[kind];
   if (isNewRole && after.look === 'crashed') return words.crashes;
   if (isNewRole && after.look === 'paused') return t.role.paused;
   const hasTimedOut = events.some(({ kind }) => kind === 'electionTimeout');

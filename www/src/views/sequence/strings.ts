@@ -10,6 +10,8 @@ const en = {
   term: (term: number): string => `term ${term}`,
   timeout: 'election timeout',
   crashes: 'crashes',
+  wiped: 'disk wiped',
+  forced: 'forced recovery',
   restarts: 'restarts',
   resumes: 'resumes',
   truncates: (first: number, last: number): string =>
@@ -39,6 +41,8 @@ const zh: typeof en = {
   term: (term) => `任期 ${term}`,
   timeout: '选举超时',
   crashes: '宕机',
+  wiped: '磁盘被清空',
+  forced: '强制恢复',
   restarts: '重启',
   resumes: '恢复运行',
   truncates: (first, last) => `截断条目 ${first === last ? first : `${first}–${last}`}`,

@@ -264,7 +264,7 @@ export class Trace {
 }
 
 /** The events that a note tells, and that the state does not show. */
-const NOTED: readonly EventView['kind'][] = ['electionTimeout', 'entriesTruncated'];
+const NOTED: readonly EventView['kind'][] = ['electionTimeout', 'entriesTruncated', 'wiped', 'forced'];
 
 const differs = (a: Server, b: Server): boolean =>
   a.look !== b.look ||
