@@ -5,8 +5,13 @@ test('the names that other sites add to the query are ignored', () => {
   const search = '?fbclid=Ab1&gclid=1&utm_source=a&utm_medium=b&ref=c&si=d&s=20&from=timeline&_ga=2&theme=dark';
   expect(parseFigure({ search, hash: '#scenario=figure-8' })).toEqual({
     figure: { attributes: { theme: 'dark', scenario: 'figure-8' } },
+    turnedOff: [],
     errors: [],
   });
+});
+
+test('a flag that is set to no is reported, so that it can override an option line', () => {
+  expect(parseFigure({ search: '?loop=0&autoplay=1', hash: '#loop&autoplay=no' }).turnedOff).toEqual(['autoplay']);
 });
 
 test.each([

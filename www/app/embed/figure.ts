@@ -35,6 +35,8 @@ const LAYOUT = /(^|&)(sandbox|lab)(\/\w+)?$/;
  */
 export function parseFigure({ search, hash }: { search: string; hash: string }): {
   figure: Figure;
+  /** The flags that the address sets to no. */
+  turnedOff: string[];
   errors: RaftError[];
 } {
   const parts = hash.slice(1).replace(LAYOUT, '').split('&');
@@ -44,7 +46,8 @@ export function parseFigure({ search, hash }: { search: string; hash: string }):
   const query = [...new URLSearchParams(search)].filter(
     ([name]) => closestName(name, OPTIONS) || LINK_PARTS.includes(name),
   );
-  for (const [name, value] of [...query, ...new URLSearchParams(parts.join('&'))]) {
+  const given = [...query, ...new URLSearchParams(parts.join('&'))];
+  for (const [name, value] of given) {
     if (link.length > 0 && LINK_PARTS.includes(name)) link.push(pair(name, value));
     else if (!OPTIONS.includes(name)) errors.push(unknownOption(name));
     else if (name === 'script' || name === 'source') figure.script = value;
@@ -55,7 +58,8 @@ export function parseFigure({ search, hash }: { search: string; hash: string }):
     else figure.attributes[name] = '';
   }
   if (link.length > 0) figure.attributes.src = `#${link.join('&')}`;
-  return { figure: { ...figure, attributes: normalAttributes(figure.attributes) }, errors };
+  const turnedOff = FLAGS.filter((flag) => given.some(([name]) => name === flag) && !(flag in figure.attributes));
+  return { figure: { ...figure, attributes: normalAttributes(figure.attributes) }, turnedOff, errors };
 }
 
 /** The inverse. Everything goes into the hash, which is not sent to the server and so has no length limit there. */

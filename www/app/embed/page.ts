@@ -28,13 +28,14 @@ const home: Promise<string> = fetch('home.json')
 
 async function show(): Promise<void> {
   const { href } = location;
-  const { figure, errors } = parseFigure(location);
+  const { figure, turnedOff, errors } = parseFigure(location);
   const { src } = figure.attributes;
   // The page's defaults must not override the option lines of a file.
   const file = isFromFile({ src, script: figure.script }) ? await peekText(src as string) : undefined;
   if (href !== location.href) return;
   const { allow: _, ...ofFile } = optionsInFile(file ?? '');
   const attributes = { ...optionsIn(figure.script ?? ''), ...ofFile, ...figure.attributes };
+  for (const flag of turnedOff) if (flag in attributes) attributes[flag] = 'false';
   attributes.show ??= 'ring logs caption';
   document.documentElement.lang = attributes.lang ?? 'en';
   document.documentElement.dataset.theme = attributes.theme ?? 'auto';
