@@ -31,8 +31,8 @@ runs:
         rule: commitMajority
         claim: { type: all, conditions: [{ type: durable, server: 2, index: 4 }, { type: durable, server: 3, index: 4 }, { type: not, condition: { type: committed, server: 1, index: 4 } }] }
         highlight: "#4 configuration"
-        en: All of `C_old` has the entry, but in `C_new` only S3 does, so it stays uncommitted. The old servers can no longer decide anything by themselves.
-        zh: "`C_old` 的三个节点都有了这个条目，但 `C_new` 中只有 S3 有，所以无法提交。旧节点已经不能单独做任何决定了。"
+        en: All of `C_old` has the entry, but in `C_new` only S3 does, since S4 and S5 are cut off. So it stays uncommitted. The old servers can no longer decide anything by themselves.
+        zh: "`C_old` 的三个节点都有了这个条目，但 S4、S5 被隔开，`C_new` 中只有 S3 有，所以无法提交。旧节点已经不能单独做任何决定了。"
       - &joint
         at: { line: s1-commits-4 }
         rule: advanceCommit
