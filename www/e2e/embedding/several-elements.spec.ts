@@ -179,7 +179,8 @@ test('a trap in one cluster: the page says so, offers a report and a fresh one, 
   await expect.poll(() => broken.locator('svg.ring').isVisible()).toBe(false);
   const report = JSON.parse(await broken.locator('textarea').inputValue()) as { seed: number; recording: unknown[][] };
   expect(report.seed).toEqual(expect.any(Number));
-  const calls = report.recording.map(([method]) => method);
+  // The views look at other steps in between.
+  const calls = report.recording.map(([method]) => method).filter((method) => method !== 'at');
   expect([calls[0], ...calls.slice(-4)]).toEqual(['fromScenario', 'step', 'step', 'step', 'step']);
   await page.evaluate(() => {
     navigator.clipboard.writeText = async (copied) => void Object.assign(globalThis, { copied });

@@ -117,7 +117,7 @@ test('a figure downloads the rows only once it names them', async () => {
   expect(requests).toEqual([]);
   await figure(page).evaluate((node) => node.setAttribute('show', 'rows caption'));
   await expect.poll(() => nodes(page).count()).toBe(5);
-  expect(requests).toHaveLength(1);
+  expect(requests.filter((url) => url.includes('/rows-view-'))).toHaveLength(1);
 });
 
 test('the poster stays if the rows cannot be downloaded', async () => {

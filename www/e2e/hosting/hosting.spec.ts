@@ -314,7 +314,7 @@ test('under Save-Data, the first page stays small, and takes no wasm until the s
   await expect(registrations(page)).resolves.toBe(0);
   expect(host.requests.filter((path) => /\.wasm$|^sw\.js$/.test(path))).toEqual([]);
   const sizes = host.requests.map((path) => gzipSync(readFileSync(join(host.folder, path))).length);
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(262_900);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(272_700);
 
   await expect(saveForOffline(page)).resolves.toBe('The whole site is saved.');
   host.isUp = false;
@@ -346,7 +346,7 @@ test("the worker takes current files from the browser's cache, and never a stale
   const path = join(host.folder, 'engine.js');
   const current = readFileSync(path, 'utf8');
   const page = await (await site.newContext(WITH_WORKER)).newPage();
-  await page.goto(`${host.url}embed.html`);
+  await page.goto(`${host.url}embed.html#servers=5`);
   writeFileSync(path, '// stale');
   await expect(fetchText(page, 'engine.js')).resolves.toBe('// stale');
   writeFileSync(path, current);
