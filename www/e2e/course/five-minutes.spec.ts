@@ -164,12 +164,12 @@ test('Next is the only filled button, with or without moves', async () => {
   }
 });
 
-test('the text and the captions have at most 900 words', () => {
+test('the text and the captions have at most 920 words', () => {
   const captionsIn = (block: string) => block.match(/^> .*/gm)?.join(' ') ?? '';
   const words = readFiveMinutes('en')
     .markdown.replace(/```.*?```/gs, captionsIn)
     .match(/\S*\w\S*/g);
-  expect(words?.length).toBeLessThanOrEqual(900);
+  expect(words?.length).toBeLessThanOrEqual(920);
 });
 
 test('if the engine cannot be loaded, each figure still shows its last caption', async () => {

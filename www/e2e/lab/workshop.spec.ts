@@ -118,7 +118,7 @@ test('a search finds its counterexample, which opens in a cluster; a broken tria
     const cluster = await Cluster.fromScenario(search.counterexample?.scenario ?? '');
     cluster.runScript();
     const exported = await cluster.export('mermaid');
-    const shrunk = await workshop.shrink({ style: 'swarm', seed: 1, without: ['majority'] }, { maxRuns: 30 });
+    const shrunk = await workshop.shrink({ style: 'swarm', seed: 2, without: ['majority'] }, { maxRuns: 30 });
     return {
       verdict: search.verdict,
       steps: search.counterexample?.steps,
