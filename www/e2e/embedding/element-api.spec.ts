@@ -351,7 +351,9 @@ test('a page can add a method with the name of an attribute', async () => {
 
 test('a highlight that is assigned before the element is defined takes effect', async () => {
   const early = "Object.assign(document.querySelector('raft-playground'), { highlight: 'S2' })";
-  const { element, problems } = await embed(`<raft-playground servers="5" show="ring"></raft-playground><script>${early}</script>`);
+  const { element, problems } = await embed(
+    `<raft-playground servers="5" show="ring"></raft-playground><script>${early}</script>`,
+  );
   await element.locator('.server.highlighted[data-server="2"]').waitFor();
   await element.evaluate((node: Playground) => node.highlight('S1'));
   await element.locator('.server.highlighted[data-server="1"]').waitFor();
