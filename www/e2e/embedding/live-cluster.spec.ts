@@ -111,7 +111,7 @@ test('two live clusters affect neither each other nor the address', async () => 
 test('the Embed page previews it, gives its code, and says why no file can hold it', async () => {
   const { page, problems } = await site.visit(`embed-builder.html#${new URLSearchParams({ script: TEXT })}`);
   await page.locator('raft-playground:not(.loading) [data-do="write"]').waitFor();
-  await page.getByText('Copy its code from the tab “Code”').first().waitFor();
+  await page.getByText('One HTML file cannot hold a live cluster').first().waitFor();
   await page.getByRole('button', { name: 'Download as one HTML file', disabled: true }).first().waitFor();
   await page.getByRole('radio', { name: 'Code', exact: true }).check();
   await page.getByRole('radio', { name: 'Markdown', exact: true }).check();

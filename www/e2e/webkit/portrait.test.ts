@@ -12,7 +12,7 @@ test('centered text keeps its height', { tags: 'nightly' }, async () => {
   const page = `<!doctype html><svg width="200" height="100">
     <text x="20" y="50" font-size="20" dominant-baseline="central">x = 1</text></svg>
     <script type="module">${code}
-    document.body.dataset.y = pictured(document.querySelector('svg')).marks.find(({ kind }) => kind === 'text').y;</script>`;
+    document.body.dataset.y = marksFromDom(document.querySelector('svg')).marks.find(({ kind }) => kind === 'text').y;</script>`;
   const site = await serveSite({ port: 0, pages: { 'text.html': page } });
   onTestFinished(site.close);
   await browser.open(`${site.url}text.html`);
