@@ -30,6 +30,7 @@ fn stored_recordings_replay_and_can_be_continued() {
         ("e4ed7c4e", 5),
         ("1d923e43", 5),
         ("091d067e", 5),
+        ("5e88aa8a", 5),
     ] {
         for line in fixture(&format!("{release}/runs.jsonl")).lines() {
             let stored: Value = serde_json::from_str(line).unwrap();
