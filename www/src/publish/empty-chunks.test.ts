@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
 import { emptyChunksIn } from '../analysis/cluster/empty-chunks.js';
 import { explainMessage } from '../shell/explanations/explain.js';
+import { messagesAtRest } from '../ui/cluster/at-rest.js';
 import { drawRows } from '../views/rows/rows.js';
 import { record } from './markdown/recorder.js';
 import { stillAt } from './picture/picture.js';
@@ -54,4 +55,19 @@ test('a live run knows its empty chunks too', async () => {
       if (rpc.type === 'InstallSnapshot') seen.add(`${rpc.data.length > 0} ${emptyChunksIn(cluster).has(id)}`);
   }
   expect([...seen]).toEqual(['true false', 'false true']);
+});
+
+test('a paused figure has neither the empty chunks nor the repeated replies of a slow restore', async () => {
+  const start =
+    'servers 3 / elect S1 / crash S3 / write x = 1 / snapshot S1 / disk S3 1s / restart S3 nowait / wait 500ms';
+  const captions = Array.from({ length: 12 }, () => 'wait 7ms / > Look.');
+  const figure = await record([start, ...captions].join(' / ').replaceAll(' / ', '\n'));
+  const inFlight = new Set<string>();
+  for (let caption = 1; caption <= captions.length; caption++) {
+    const { run, story, highlight } = stillAt(figure, caption, 'en').still.scenes[0] as PosterMoment;
+    const { messages, header } = run.frame();
+    for (const { kind } of run.messages()) inFlight.add(kind);
+    expect(messages.slice(0, header.messages).filter(messagesAtRest(run, story, highlight) ?? Boolean)).toEqual([]);
+  }
+  expect([...inFlight]).toEqual(expect.arrayContaining(['InstallSnapshot', 'InstallSnapshotReply']));
 });

@@ -205,13 +205,15 @@ test.for(['rows', 'ring'])('a note in a picture of the %s stays text', async (vi
 test.for<[string, RegExp]>([
   ['show logs / elect S1 / note S1 leads', /^line 3: only the views "rows" and "ring" draw notes/],
   ['show sequence / hide terms / elect S1', /^line 2: the view "sequence" cannot hide terms/],
+  ['show sequence / hide S2 clients fields / elect S1 / isolate S3', /^line 2: S2 is not hidden, because a partition/],
+  ['show rows / hide fields / elect S1', /^line 2: only the view "sequence" has fields/],
   ['show ring logs / hide timers legend / elect S1', /^line 2: the view "logs" cannot hide legend;/],
   ['show ring / hide legend / hide voters S2 / elect S1', /^line 3: the view "ring" cannot hide voters, S2;/],
   ['show rows / hide S9 / elect S1', /^line 2: this figure has no server S9/],
   ['show rows / hide S2 / elect S1 / isolate S3', /^line 2: S2 is not hidden, because a partition/],
   ['show rows caption / hide S2 / allow crash / elect S1', /^line 2: S2 is not hidden, because .*"allow"/],
   ['show rows / hide S2 / elect S1 / highlight S2#1', /^line 2: S2 is not hidden, because a note or a highlight/],
-  ['show rows / servers 1 / hide S1 / elect S1', /^line 3: S1 is not hidden, because no row/],
+  ['show rows / servers 1 / hide S1 / elect S1', /^line 3: S1 is not hidden, because no server/],
 ])('"%s" gets a warning', async ([text, warning]) => {
   await expect(figureWarnings({ source: sourceOf(`${text} / > Look.`) })).resolves.toEqual([
     expect.stringMatching(warning),

@@ -4,6 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { blocksOf, EXAMPLE_FILES } from '../../../../tools/scripts/docs/source.mjs';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { sampledInCi } from '../../../testing/sized.js';
+import { emptyChunksIn } from '../../analysis/cluster/empty-chunks.js';
+import { repeatedRepliesIn } from '../../analysis/cluster/repeated-replies.js';
 import { failureOf } from '../../engine/error.js';
 import { displayOf } from '../../scenario/presentation/display.js';
 import { VIEWS } from '../../scenario/presentation/figure.js';
@@ -105,9 +107,11 @@ function expectArrows(figure: RecordedFigure): void {
       const { step } = run.frame().header;
       const first = Math.max(story ? startOf(story).step : 0, story?.given?.step ?? 0);
       const events = run.events({ since: run.at(first).frame().header.events, limit: 100_000 });
+      const isRoutine = (id: number, at: number) =>
+        emptyChunksIn(run.at(at)).has(id) || repeatedRepliesIn(run.at(at)).has(id);
       // A reply to an AppendEntries may be that to a heartbeat.
-      const sent = events.flatMap(({ kind, data }) =>
-        kind === 'sent' && (!data.kind.startsWith('AppendEntries') || data.entries > 0)
+      const sent = events.flatMap(({ kind, data, message, step: at }) =>
+        kind === 'sent' && (data.kind.startsWith('AppendEntries') ? data.entries > 0 : !isRoutine(Number(message), at))
           ? `${data.kind} ${data.from} ${data.to}`
           : [],
       );

@@ -188,3 +188,84 @@ test('a learner is called a learner until it is promoted', async () => {
   expect(roles).toEqual(['S2, S3: Follower, term 1', 'S4: Learner, term 1', expect.stringMatching(/^S4: Follower/)]);
   expect(await rows(lines, { language: 'zh' })).toContain('S4：Learner，任期 1');
 });
+
+const SLOW_SNAPSHOT = 'crash S3; write x = 1; snapshot S1; disk S3 1s; restart S3 nowait; wait 2s';
+
+test('a snapshot on a slow disk has one arrow each way, however many heartbeats pass', async () => {
+  const shown = (await rows(`${LED}; ${SLOW_SNAPSHOT}; > End`)).filter((row) => row.includes('InstallSnapshot'));
+  expect(shown).toEqual([
+    expect.stringMatching(/^S1 → S3: InstallSnapshot\(.*done=true\)$/),
+    'S3 → S1: InstallSnapshotReply(term=1, matchIndex=2)',
+  ]);
+});
+
+test('each chunk with data has its reply', async () => {
+  const chunks = 'cluster {"options": {"maxSnapshotChunkBytes": 8}}';
+  const shown = (await rows(`${chunks}; ${LED}; ${SLOW_SNAPSHOT}; > End`)).join('|');
+  const valuesOf = (field: string) =>
+    [...shown.matchAll(new RegExp(` ${field}=(\\d+)`, 'g'))].map(([, value]) => value);
+  expect(valuesOf('offset').slice(0, 2)).toEqual(['0', '8']);
+  expect(valuesOf('nextOffset')).toEqual(valuesOf('offset').slice(1));
+});
+
+test('`hide` leaves out a server, the clients and the fields', async () => {
+  const lines = `hide S2 clients fields; ${LED}; crash S3; write x = 1; write x = 2; snapshot S1; restart S3; > End`;
+  const figure = await figureOf(lines);
+  const svg = pictureOf(figure, { language: 'en' });
+  expect(
+    all(parseHtml(svg), 'text')
+      .map(textContent)
+      .filter((text) => /S2|Client/.test(text)),
+  ).toEqual(['Not shown: S2']);
+  expect(rowsIn(figure).slice(3)).toEqual([
+    'S3: crashes',
+    'S1 → S3 (lost): AppendEntries(#2)',
+    'S1: commitIndex = 2',
+    'S1 → S3 (lost): AppendEntries(#3)',
+    'S1: commitIndex = 3',
+    'S1: snapshot up to index 3',
+    'S3: restarts, Follower, term 1',
+    'S1 → S3: AppendEntries(heartbeat)',
+    'S3 → S1: AppendEntriesReply(success=false)',
+    'S1 → S3: InstallSnapshot(≤3)',
+    'S3: snapshot up to index 3, commitIndex = 3',
+    'S3 → S1: InstallSnapshotReply(matchIndex=3)',
+  ]);
+});
+
+test('commits with only hidden rows between them share a note', async () => {
+  const lines = `hide S2 S3 clients; ${LED}; write x = 1; write x = 2; snapshot S1; write x = 3; > End`;
+  expect((await rows(lines)).slice(2)).toEqual([
+    'S1: commitIndex = 3',
+    'S1: snapshot up to index 3',
+    'S1: commitIndex = 4',
+  ]);
+});
+
+test.each([
+  ['a highlighted server', 'write x = 1; highlight S2', /S1 → S2/],
+  ['the servers of a partition', 'write x = 1; isolate S3', /S1 → S2/],
+  [
+    'the only server that a highlighted message has',
+    'crash S3; write x = 1 nowait; wait for AppendEntriesReply; highlight AppendEntriesReply',
+    /S2 → S1/,
+  ],
+  [
+    'the fields of a highlighted message',
+    'write x = 1 nowait; wait for AppendEntries; highlight AppendEntries',
+    /^(?!.*S2).*entries=\[T1 x=1\]/,
+  ],
+  [
+    'a highlighted client',
+    'write x = 1 as Ann; write x = 2 as Bob; highlight client:Ann',
+    /^Ann → S1: put x = 1(?!.*Bob)/,
+  ],
+  [
+    'a stale read',
+    'write x = 1; isolate S1; elect S2; write x = 2; read x from S1 local as Bob',
+    /^(?!.*put).*Bob → S1: get x.*S1 → Bob/,
+  ],
+])('`hide` keeps %s', async (_, lines, expected) => {
+  const shown = await rows(`hide S2 clients fields; ${LED}; ${lines}; > End`);
+  expect(shown.slice(shown.indexOf('Led') + 1).join('|')).toMatch(expected);
+});

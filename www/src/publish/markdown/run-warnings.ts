@@ -6,7 +6,7 @@ import { can } from '../../engine/run.js';
 import type { Cluster, EventView } from '../../engine.js';
 import { parseAllow } from '../../scenario/presentation/allow.js';
 import { displayOf } from '../../scenario/presentation/display.js';
-import { showsRows } from '../../scenario/presentation/figure.js';
+import { viewsIn } from '../../scenario/presentation/figure.js';
 import { parseHide } from '../../scenario/presentation/hide.js';
 import { targetsOf } from '../../scenario/presentation/highlight.js';
 import { leadership } from '../../scenario/text-form/compiler/trial.js';
@@ -34,7 +34,8 @@ export async function runWarnings(
   const needsMajority = !canHeal && (moves.includes('write') || moves.includes('read'));
   const isCompared = figure.compare && statements.length > 0;
   const hidden = targetsOf(parseHide(figure.hide, script?.settings.names), 'hidden');
-  const hidesRows = showsRows(figure.show) && hidden.some(({ what }) => typeof what === 'number');
+  const canHide = viewsIn(figure.show).some((view) => view === 'rows' || view === 'sequence');
+  const hidesRows = canHide && hidden.some(({ what }) => typeof what === 'number');
   const hasDoubtfulLine = statements.some(
     (one) => one.type === 'timeout' || ('messages' in one && one.messages.kind === 'InstallSnapshot'),
   );

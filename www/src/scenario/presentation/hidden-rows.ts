@@ -1,4 +1,4 @@
-// Which servers have a row in the view `rows`. An author can hide one, unless the figure would then mislead.
+// Which servers have a row in the view `rows`, or a column in the view `sequence`. An author can hide one, unless the figure would then mislead.
 
 import { hides } from './hide.js';
 import { type Highlight, isPin, notedIn, type Target } from './highlight.js';

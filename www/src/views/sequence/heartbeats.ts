@@ -10,6 +10,7 @@ const isHeartbeat = ({ data }: Message): boolean => data.kind === 'AppendEntries
 /** A reply whose request is unknown counts as that of a heartbeat. */
 const isRoutine = (message: Message): boolean =>
   isHeartbeat(message) ||
+  Boolean(message.isEmptyChunk || message.isRepeated) ||
   (message.data.kind === 'AppendEntriesReply' && (!message.request || isHeartbeat(message.request)));
 
 export const isNamed = ({ data }: Message, highlight: Highlight): boolean =>
@@ -25,7 +26,7 @@ export function pointedAt(messages: Message[], step: number, highlight: Highligh
   return named.filter(({ sent }) => sent.timeMs === named.at(-1)?.sent.timeMs);
 }
 
-/** All but the heartbeats and their replies that change nothing and are not among `pointed`. */
+/** All but the heartbeats, empty chunks and routine replies that change nothing and are not among `pointed`. */
 export function shownMessages(messages: Message[], pointed: Set<Message>, given: GivenLogs | undefined): Set<Message> {
   const shown = new Set<Message>();
   for (const message of messages) {

@@ -15,6 +15,8 @@ const MAX_ENTRIES = 8;
 const INTERNAL = ['type', 'round', 'upto'];
 /** The engine's flags for extensions of Raft, which are shown only if they are set. */
 const FLAGS = ['preVote', 'leadershipTransfer'];
+/** The fields that hold the result of a successful reply. */
+const RESULTS = ['matchIndex', 'nextOffset', 'readIndex'];
 
 /** A message's arguments, such as `term=2`. The fields of another implementation are shown as they were recorded. */
 export function argumentsOf({ data, rpc }: Message, t: CoreStrings, given: GivenLogs | undefined): string[] {
@@ -33,6 +35,20 @@ export function argumentsOf({ data, rpc }: Message, t: CoreStrings, given: Given
     return `${name}=${textOf(value)}`;
   });
 }
+
+/** The one value that a message keeps if the fields are hidden. */
+export function briefOf({ data, rpc, isEmptyChunk }: Message, t: CoreStrings): string[] {
+  const { kind, term, index, entries, success } = data;
+  const words = wordsOf(t);
+  if (kind === 'InstallSnapshot') return [isEmptyChunk ? words.noData : `≤${index}`];
+  if (kind === 'AppendEntries') return [entries > 0 ? `#${rangeText(index + 1, index + entries)}` : words.heartbeat];
+  if (kind.endsWith('VoteReply')) return [`voteGranted=${success}`];
+  if (success === false) return ['success=false'];
+  const [name, value] = Object.entries(rpc).find(([name, value]) => RESULTS.includes(name) && value !== null) ?? [];
+  return [name ? `${name}=${value}` : success ? 'success=true' : `term=${term}`];
+}
+
+const rangeText = (first: number, last: number): string => (first === last ? `${first}` : `${first}–${last}`);
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
@@ -95,10 +111,12 @@ export function changeText(
     isNewRole || (isNewTerm && after.look !== 'follower') ? stateText(after, t) : isNewTerm && words.term(after.term),
     ...events.map(({ kind, data }) => kind === 'entriesTruncated' && words.truncates(data.first, data.last)),
     after.lastIncludedIndex > before.lastIncludedIndex && words.snapshot(after.lastIncludedIndex),
-    hasCommitted(before, after, given) && `commitIndex = ${after.commitIndex}`,
+    hasCommitted(before, after, given) && commitText(after),
   ];
   return words.list(parts.filter((part) => part !== false));
 }
+
+export const commitText = ({ commitIndex }: Server): string => `commitIndex = ${commitIndex}`;
 
 export const hasCommitted = (before: Server, after: Server, given: GivenLogs | undefined): boolean =>
   after.commitIndex > before.commitIndex && !isInventedCommit(given, after.commitIndex);

@@ -39,6 +39,7 @@ interface Content extends Strip {
 
 const SIZE = 12;
 const LINE = 15;
+const ASIDE_SIZE = 11;
 const CAPTION = { size: 13, line: 18 };
 const MIN_COLUMN = 30;
 const MAX_COLUMN = 260;
@@ -60,7 +61,11 @@ const TONES: Record<MessageRow['tone'], Colour> = { plain: 'ink', refusal: 'dang
 
 export function layOut(sequence: Sequence, width: number, palette: Palette, t: CoreStrings): Layout {
   const painter = new Painter(sequence.columns, width, palette, t);
-  return { width: painter.width, header: painter.header(), rows: sequence.rows.map((row) => painter.row(row)) };
+  return {
+    width: painter.width,
+    header: painter.header(sequence.aside),
+    rows: sequence.rows.map((row) => painter.row(row)),
+  };
 }
 
 export const heightOf = (strips: Strip[]): number => strips.reduce((sum, { height }) => sum + height, 0);
@@ -116,19 +121,22 @@ class Painter {
     this.#words = wordsOf(t);
   }
 
-  header(): Strip {
+  header(aside: string | undefined): Strip {
+    const asideLines = aside ? wrapped(aside, ASIDE_SIZE, this.width) : [];
+    const top = asideLines.length * LINE + (aside ? GAP / 2 : 0);
     const names = this.#columns.map(({ name, width }) => wrapped(name, SIZE, width - 8, true));
     const height = Math.max(...names.map((lines) => lines.length)) * LINE + 12;
     const marks = this.#columns.flatMap(({ actor, x, width }, i) => {
       const lines = names[i] as string[];
       const across = Math.min(width - 3, Math.max(64, widest(lines, true) + 20));
-      const outline = box(x - across / 2, 0.5, across, height - 1, typeof actor === 'string' ? 13 : 5);
+      const outline = box(x - across / 2, top + 0.5, across, height - 1, typeof actor === 'string' ? 13 : 5);
       return [
         path(outline, { fill: this.#palette.sunken, stroke: this.#palette['line-strong'] }),
-        ...this.#lines(lines, x, (height - lines.length * LINE) / 2, { weight: '600' }),
+        ...this.#lines(lines, x, top + (height - lines.length * LINE) / 2, { weight: '600' }),
       ];
     });
-    return { height, marks };
+    const asideMarks = this.#lines(asideLines, this.width / 2, 0, { size: ASIDE_SIZE, fill: this.#palette.muted });
+    return { height: top + height, marks: [...asideMarks, ...marks] };
   }
 
   row(row: Row): Strip {

@@ -2,7 +2,6 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { showsText } from '../../scenario/presentation/figure.js';
-import { targetsOf } from '../../scenario/presentation/highlight.js';
 import { endOf, hasReached, type Story } from '../../scenario/presentation/story.js';
 import { markView, THEME } from '../../ui/graphics/mark-view.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
@@ -87,10 +86,13 @@ class SequencePanel implements RunPanel {
     this.#source = isSame ? old : { run, story, branch, trace: traceOf({ run, story }) };
     const ahead = (Math.floor(step / STEPS_AHEAD) + 2) * STEPS_AHEAD;
     const trace = this.#source.trace.readTo(story ? Math.min(endOf(story).step, ahead) : step);
-    const highlight = targetsOf(state.highlight, 'messages');
-    const key = JSON.stringify([trace.step, highlight]);
+    const highlight = state.highlight.filter(
+      ({ kind }) => kind === 'messages' || kind === 'client' || kind === 'hidden',
+    );
+    const moves = store.moves?.allowed.length ? store.moves : undefined;
+    const key = JSON.stringify([trace.step, highlight, Boolean(moves)]);
     if (!isSame || this.#read?.key !== key) {
-      const sequence = sequenceOf(trace, story?.stops ?? [], { run, story, highlight, t });
+      const sequence = sequenceOf(trace, story?.stops ?? [], { run, story, highlight, t, moves });
       // It would stand directly above the same words in the view `caption`.
       if (sequence.rows.at(-1)?.kind === 'caption' && showsText(store.host.markup.figure())) sequence.rows.pop();
       this.#read = { key, sequence };
@@ -109,7 +111,7 @@ class SequencePanel implements RunPanel {
     const texts = describeRows(sequence, t);
     const bodies = rows.map((row, i) => html`<span class="visually-hidden">${texts[i]}</span>${picture(row)}`);
     const view = (present: number) => html`
-      <div class="sequence-header">${head}</div>
+      <div class="sequence-header">${whole.aside && html`<span class="visually-hidden">${whole.aside}</span>`}${head}</div>
       <ol>${bodies.map((body, i) => html`<li class=${i > present ? 'future' : nothing} aria-current=${i === present ? 'step' : nothing}>${body}</li>`)}</ol>
     `;
     return { rows: sequence.rows, view };

@@ -3,21 +3,25 @@
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { displayOf } from '../../scenario/presentation/display.js';
-import { captionHighlights, type Highlight } from '../../scenario/presentation/highlight.js';
+import { hides } from '../../scenario/presentation/hide.js';
+import { captionHighlights, type Highlight, targetsOf } from '../../scenario/presentation/highlight.js';
 import { type Moment, type Position, type Story, startOf } from '../../scenario/presentation/story.js';
 import { addMessage, addNote, withoutRepeats } from './grouping.js';
 import { isNamed, pointedAt, shownMessages } from './heartbeats.js';
-import { argumentsOf, changeText, clientText, networkText, stateText } from './labels.js';
-import type { Arrow, MessageRow, Row, Sequence } from './sequence.js';
+import { hiddenIn } from './hidden.js';
+import { argumentsOf, briefOf, changeText, clientText, commitText, networkText, stateText } from './labels.js';
+import type { Arrow, MessageRow, NoteRow, Row, Sequence } from './sequence.js';
 import { wordsOf } from './strings.js';
-import { type ClientItem, type Item, type Message, Trace } from './trace.js';
+import { type ClientItem, type Item, type Message, type Server, Trace } from './trace.js';
 
 export interface Context {
   run: Run;
   story: Story | null;
-  /** What is highlighted now. */
+  /** What is highlighted now, and what is hidden. */
   highlight: Highlight;
   t: CoreStrings;
+  /** Only a playable figure has this. */
+  moves?: object | undefined;
 }
 
 /** A message is delayed if it takes this much longer than is usual in the run. */
@@ -34,24 +38,29 @@ export function traceOf({ run, story }: Pick<Context, 'run' | 'story'>): Trace {
 
 /** The diagram of what `trace` has read, with these captions. */
 export function sequenceOf(trace: Trace, captions: readonly Moment[], context: Context): Sequence {
-  const { run, story, t } = context;
+  const { run, story, highlight, t } = context;
   const messages = trace.items.flatMap((item) => (item.kind === 'sent' ? item.message : []));
-  const pointed = pointedMessages(messages, trace.step, context);
-  const known = new Set(trace.items.flatMap((item) => ('message' in item ? item.message : [])));
+  const pointedGroups = pointedMessages(messages, trace.step, context);
+  const pointed = new Set(pointedGroups.flat());
+  const hidden = hiddenIn(trace, pointedGroups, context);
+  const known = new Set(
+    trace.items.flatMap((item) => ('message' in item && !hidden.hasMessage(item.message) ? item.message : [])),
+  );
   const chosen = displayOf(run).sequenceMessages;
   const shown = chosen
     ? new Set([...known].filter(({ id }) => chosen.includes(id)))
     : shownMessages([...known], pointed, story?.given);
   const isDelayed = delayTest(messages, trace.items.at(-1)?.timeMs ?? 0);
   const sent = new Set(messages);
-  const rows = firstRows(trace, t);
+  const rows = firstRows(trace, hidden.servers, t);
 
   const addRpc = (message: Message, { step, timeMs }: Position, fate: Arrow['fate']) => {
     const { kind, from, to, success } = message.data;
     const endStep = message.ended?.step ?? Number.POSITIVE_INFINITY;
+    const isBrief = hides(highlight, 'fields') && !pointed.has(message);
     addMessage(rows, {
       ...messageRow({ step, timeMs }, kind, { from, to, fate, endStep }, kind.endsWith('Reply')),
-      arguments: argumentsOf(message, t, story?.given),
+      arguments: isBrief ? briefOf(message, t) : argumentsOf(message, t, story?.given),
       isCopy: Boolean(message.isCopy),
       tone: pointed.has(message) ? 'highlighted' : success === false ? 'refusal' : 'plain',
     });
@@ -69,10 +78,13 @@ export function sequenceOf(trace: Trace, captions: readonly Moment[], context: C
       const { id, look } = item.after;
       const isNewRole = look !== item.before.look || item.events.some(({ kind }) => kind === 'electionTimeout');
       const note = { ...at, kind: 'note' as const, text, actors: [id], look: isNewRole ? look : undefined };
-      if (text && trace.members.has(id)) addNote(rows, note, isNewRole && !item.isOnArrival);
+      if (!text || !trace.members.has(id) || hidden.servers.includes(id)) return;
+      // The replies that commit these entries may be hidden, and one note then tells all of them.
+      if (hidden.servers.length > 0) dropEarlierCommit(rows, note, item);
+      addNote(rows, note, isNewRole && !item.isOnArrival);
     } else if (item.kind === 'network')
       rows.push({ ...at, kind: 'network', text: networkText(item.cuts, item.servers, t) });
-    else rows.push(clientRow(item, t));
+    else if (!hidden.hasClientItem(item)) rows.push(clientRow(item, t));
   };
 
   const waiting = captions.filter(({ step }) => step >= trace.first.step && step <= trace.step);
@@ -87,7 +99,16 @@ export function sequenceOf(trace: Trace, captions: readonly Moment[], context: C
     add(item);
   }
   addCaptionsBefore(Number.POSITIVE_INFINITY);
-  return { columns: columnsOf(trace, rows, t), rows: withoutRepeats(rows) };
+  const columns = columnsOf(trace, rows, t).filter(({ actor }) => !hidden.servers.some((id) => id === actor));
+  const names = hidden.servers.map((id) => t.serverName(id));
+  return { columns, rows: withoutRepeats(rows), aside: names.length > 0 ? wordsOf(t).notShown(names) : undefined };
+}
+
+/** Removes the last row if both it and `note` tell only that the same server has committed. */
+function dropEarlierCommit(rows: Row[], note: NoteRow, { before, after }: Record<'before' | 'after', Server>): void {
+  const last = rows.at(-1);
+  const isOwn = last?.kind === 'note' && String(last.actors) === String(note.actors);
+  if (isOwn && last.text === commitText(before) && note.text === commitText(after)) rows.pop();
 }
 
 const isInvented = ({ sent }: Message, { story }: Context): boolean => sent.timeMs <= (story?.given?.timeMs ?? -1);
@@ -106,27 +127,27 @@ function delayTest(messages: Message[], nowMs: number): (message: Message) => bo
 }
 
 /** A caption points at the messages of its moment. The attribute `highlight` and the prose point at all that they name. */
-function pointedMessages(messages: Message[], lastStep: number, { run, story, highlight }: Context): Set<Message> {
+function pointedMessages(messages: Message[], lastStep: number, { run, story, highlight }: Context): Message[][] {
   const written = captionHighlights(displayOf(run));
   const moments = (story?.moments ?? []).map(({ step, number, highlight: own = [] }) => ({
     step,
     targets: written[number - 1] ?? own,
   }));
   const ofCaptions = new Set(moments.flatMap(({ targets }) => targets.map((target) => JSON.stringify(target))));
-  const others = highlight.filter((target) => !ofCaptions.has(JSON.stringify(target)));
-  return new Set([
-    ...moments.flatMap(({ step, targets }) => (step <= lastStep ? pointedAt(messages, step, targets) : [])),
-    ...messages.filter((message) => isNamed(message, others)),
-  ]);
+  const others = targetsOf(highlight, 'messages').filter((target) => !ofCaptions.has(JSON.stringify(target)));
+  return [
+    ...moments.map(({ step, targets }) => (step <= lastStep ? pointedAt(messages, step, targets) : [])),
+    messages.filter((message) => isNamed(message, others)),
+  ];
 }
 
 /** The roles and the cut links that the diagram starts from, unless it starts with a new cluster. */
-function firstRows({ first }: Trace, t: CoreStrings): Row[] {
+function firstRows({ first }: Trace, hiddenIds: number[], t: CoreStrings): Row[] {
   const at = { step: first.step, timeMs: 0 };
   const servers = first.servers.filter(({ isSpare }) => !isSpare);
   const rows: Row[] = [];
   if (servers.some(({ term, look }) => term > 0 || look !== 'follower'))
-    for (const server of servers)
+    for (const server of servers.filter(({ id }) => !hiddenIds.includes(id)))
       addNote(rows, { ...at, kind: 'note', text: stateText(server, t), actors: [server.id], look: server.look }, false);
   const ids = servers.map(({ id }) => id);
   if (first.cuts.length > 0) rows.push({ ...at, kind: 'network', text: networkText(first.cuts, ids, t) });

@@ -51,6 +51,8 @@ export interface Sequence {
   /** `look` is a server's role above the first row. */
   columns: { actor: Actor; name: string; look?: Appearance | undefined }[];
   rows: Row[];
+  /** Names the hidden servers, above the columns. */
+  aside?: string | undefined;
 }
 
 /** The most rows of a picture, a poster or a print. */
@@ -62,12 +64,13 @@ export function namedFate({ arrows: [arrow] }: MessageRow): 'inFlight' | 'delaye
 }
 
 /** The rows from `first` up to but not including `end`. A further row counts those that are left out on each side. */
-export function excerpt({ columns, rows }: Sequence, first: number, end: number, t: CoreStrings): Sequence {
+export function excerpt({ columns, rows, aside }: Sequence, first: number, end: number, t: CoreStrings): Sequence {
   const words = wordsOf(t);
   const omission = (row: Row | undefined, text: string): Row[] =>
     row ? [{ kind: 'omission', step: row.step, timeMs: row.timeMs, text }] : [];
   const roles = rows.slice(0, first).filter((row): row is NoteRow => row.kind === 'note' && row.look !== undefined);
   return {
+    aside,
     columns: columns.map((column) => ({
       ...column,
       look: roles.findLast(({ actors }) => actors.includes(column.actor))?.look ?? column.look,

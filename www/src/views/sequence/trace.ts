@@ -2,7 +2,9 @@
 
 import { isStaleRead, recentOperations } from '../../analysis/clients/requests.js';
 import { configurationIndexes } from '../../analysis/cluster/configurations.js';
+import { emptyChunksIn } from '../../analysis/cluster/empty-chunks.js';
 import { readMembership } from '../../analysis/cluster/membership.js';
+import { repeatedRepliesIn } from '../../analysis/cluster/repeated-replies.js';
 import { type Appearance, appearance, type EventView, isSpare, type OperationView } from '../../analysis/index.js';
 import type { MessageData } from '../../engine/catalog/types.js';
 import type { Run, RunState } from '../../engine/run.js';
@@ -32,6 +34,9 @@ export interface Message {
   isLost?: boolean;
   /** The network made it by duplicating another message. */
   isCopy?: boolean;
+  isEmptyChunk?: boolean;
+  /** It is an InstallSnapshotReply that had no news for the leader at any step of its flight. */
+  isRepeated?: boolean;
   /** The author or the user dropped, held or waited for it. */
   isPicked?: boolean;
   /** A message that was sent later on the same link arrived first. */
@@ -105,6 +110,7 @@ export class Trace {
       const isCopy = state.lastEvents({ message: id, kinds: ['duplicated'] }).some(({ message }) => message === id);
       this.#inFlight.set(id, { id, data, rpc, isCopy, sent: { step, timeMs: sentMs } });
     }
+    this.#markRoutine(state);
     for (const { id, outcome, server } of state.history({ limit: ALL }))
       if (outcome === null) this.#pending.set(id, { server, hasArrived: true });
   }
@@ -199,7 +205,17 @@ export class Trace {
       ended.push(Object.assign(message, { ended: at, isLost: loss !== undefined }));
       this.#inFlight.delete(id);
     }
+    this.#markRoutine(state);
     return { sent: [...fresh.values()], ended };
+  }
+
+  /** A repeated reply becomes news if the one that it repeats is lost. */
+  #markRoutine(state: RunState): void {
+    const [emptyChunks, repeated] = [emptyChunksIn(state), repeatedRepliesIn(state)];
+    for (const [id, message] of this.#inFlight) {
+      message.isEmptyChunk = emptyChunks.has(id);
+      message.isRepeated = message.isRepeated !== false && repeated.has(id);
+    }
   }
 
   #arrive(message: Message, servers: Server[], events: EventView[]): void {

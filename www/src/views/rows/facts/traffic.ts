@@ -4,7 +4,7 @@ import { emptyChunksIn } from '../../../analysis/cluster/empty-chunks.js';
 import { type FrameMessage, KIND_NAMES } from '../../../analysis/index.js';
 import { LOSS_SHOWN_MS } from '../../../analysis/ring-facts.js';
 import { type Annotation, hasMessage, reveals, targetsOf } from '../../../scenario/presentation/highlight.js';
-import { isRoutine, type MessageFilter, messagesAtRest } from '../../../ui/cluster/at-rest.js';
+import { type MessageFilter, messagesAtRest, routineTest } from '../../../ui/cluster/at-rest.js';
 import type { Colour } from '../../../ui/graphics/palette.js';
 import { unique } from '../lists.js';
 import { wordsOf } from '../strings.js';
@@ -108,7 +108,8 @@ function readFlights(
   const messages = frame.messages
     .slice(0, frame.header.messages)
     .filter((message) => hasRows(message) && (filterAtRest?.(message) ?? true));
-  const isAboutRoutine = filterAtRest !== null && messages.every((message) => isRoutine(frame, message));
+  const isRoutine = routineTest(scene.run);
+  const isAboutRoutine = filterAtRest !== null && messages.every(isRoutine);
   const emptyChunks = emptyChunksIn(scene.run);
   return messages
     .map((message): Flight => {
@@ -119,9 +120,9 @@ function readFlights(
         hasMessage([on], KIND_NAMES[message.kind], from, to),
       );
       const isEmptyChunk = emptyChunks.has(id);
-      const lookOfKind = lookOf(scene, message, isAboutRoutine || isHeld || notes.length > 0);
+      const lookOfKind = lookOf(scene, message, isRoutine(message) && !isAboutRoutine && !isHeld && notes.length === 0);
       const look: PacketLook = isEmptyChunk
-        ? { ...lookOfKind, name: scene.t.figure.emptyChunk, sign: 'question' }
+        ? { ...lookOfKind, name: scene.t.figure.emptyChunk, sign: lookOfKind.sign && 'question' }
         : lookOfKind;
       const isOnCutLink = isCut(facts, message);
       return {
@@ -157,8 +158,8 @@ export function transferOf(kind: string, from: number, to: number): Transfer {
   return { from, to, hub: isFromHub ? from : to };
 }
 
-/** `isSubject`: a caption is about the message, so even a heartbeat is drawn in full. */
-function lookOf({ run, highlight, t }: RowsScene, message: FrameMessage, isSubject: boolean): PacketLook {
+/** `isQuiet`: the message is routine, and no caption is about it. */
+function lookOf({ highlight, t }: RowsScene, message: FrameMessage, isQuiet: boolean): PacketLook {
   const { from, to, success, entries } = message;
   const kind = KIND_NAMES[message.kind] ?? '';
   const words = wordsOf(t);
@@ -167,7 +168,7 @@ function lookOf({ run, highlight, t }: RowsScene, message: FrameMessage, isSubje
   const isVote = kind.includes('Vote');
   const role = !isVote ? 'leader' : kind.startsWith('Pre') ? 'precandidate' : 'candidate';
   const look = (name: string, sign: Sign | null, colour: Colour = role) => ({ name, sign, colour, isHighlighted });
-  if (!isSubject && !isHighlighted && isRoutine(run.frame(), message)) return look(words.heartbeat, null);
+  if (isQuiet && !isHighlighted) return look(words.heartbeat, null);
   if (success === 0) return look(isVote ? words.refusal : words.rejection, 'no', 'danger');
   if (kind.endsWith('Reply'))
     return look({ leader: words.reply, candidate: words.vote, precandidate: words.preVote }[role], 'yes');
