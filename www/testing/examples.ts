@@ -22,6 +22,7 @@ export const RELEASES = [
   'e4ed7c4e',
   '1d923e43',
   '091d067e',
+  '5e88aa8a',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { distinctReleases } from '../../testing/distinct.js';
-import { fixture, RELEASES, type Release, releasesWith, rows } from '../../testing/examples.js';
+import { fixture, type Release, releasesWith, rows } from '../../testing/examples.js';
 import { chooseFile, openBuild, shownCode } from '../support/build-page.js';
 import { openPanel, ready } from '../support/element.js';
 import { useSite, type VisitOptions } from '../support/harness.js';
@@ -367,6 +367,8 @@ test.for([
   ['091d067e', 'replaced'],
   ['091d067e', 'named'],
   ['091d067e', 'rows'],
+  ['5e88aa8a', 'made'],
+  ['5e88aa8a', 'edited'],
 ] as const)('a run that %s put in a post has its captions at their steps: as %s', async ([release, state]) => {
   const { address, moments } = JSON.parse(fixture(release, 'embed-page.json'))[state];
   const { page, problems } = await site.visit(address);
@@ -413,11 +415,14 @@ testReleases(
   },
 );
 
-test.for(RELEASES.slice(9))('a post of %s keeps a caption that has no step', async (release) => {
-  const { page, problems } = await site.visit(JSON.parse(fixture(release, 'embed-page.json')).replaced.address);
-  await page.getByRole('group', { name: 'Captions that no longer fit' }).getByText('Replaced.').waitFor();
-  expect(problems).toEqual([]);
-});
+test.for(distinctReleases('embed-page.json', 'replaced'))(
+  'a post of %s keeps a caption that has no step',
+  async (release) => {
+    const { page, problems } = await site.visit(JSON.parse(fixture(release, 'embed-page.json')).replaced.address);
+    await page.getByRole('group', { name: 'Captions that no longer fit' }).getByText('Replaced.').waitFor();
+    expect(problems).toEqual([]);
+  },
+);
 
 describe.each(releasesWith('figure.html'))('the files of %s', (release) => {
   test('a figure as one HTML file opens on the Embed page, with its title and its captions', async () => {
@@ -468,7 +473,7 @@ describe.each(releasesWith('staged-run.json'))('the staged runs and stacks of %s
   });
 });
 
-describe.each(RELEASES.slice(10))('the titles and server names of %s', (release) => {
+describe.each(distinctReleases('embed-page.json', 'titleOff'))('the titles and server names of %s', (release) => {
   const { edited, titleOff, named } = JSON.parse(fixture(release, 'embed-page.json'));
   const titleView = (page: Page) => page.locator('[name="title-view"]');
 
@@ -588,6 +593,25 @@ describe.each(releasesWith('baked-notes'))('the `note` and `hide` lines of %s', 
     expect(problems).toEqual([]);
   });
 });
+
+test.for(releasesWith('baked-outage'))(
+  'a wipe and a forced recovery that %s baked play without the engine',
+  async (release) => {
+    const { page, problems, host, moments, caption } = await visitBaked(
+      `${release}/baked-outage/index.html`,
+      join(dist, 'light'),
+    );
+    const captions = ['All three store x = 1.', 'S2 is wiped, and S3 is down.', 'S1 是唯一的投票节点。'];
+    await expect.poll(moments).toEqual(captions.map((text) => [expect.any(Number), text]));
+    await page.evaluate(() => document.querySelector('raft-playground')?.goTo(2));
+    await expect.poll(caption).toContain(captions[1]);
+    await expect.poll(() => page.locator('.rows-view').textContent()).toContain('wiped');
+    await page.evaluate(() => document.querySelector('raft-playground')?.goTo(3));
+    await expect.poll(() => page.locator('.rows-view').textContent()).toContain('x = 2');
+    expect(host.requests.filter((path) => path.endsWith('.wasm'))).toEqual([]);
+    expect(problems).toEqual([]);
+  },
+);
 
 test.for(releasesWith('baked-live'))(
   'a live cluster that %s baked has its spares, and takes a write',
