@@ -126,8 +126,12 @@ fn all_of_edn_is_read() {
 fn what_could_change_the_verdict_is_refused_by_name() {
     let write = echoed(":f :write :value 1");
     let table = [
-        (echoed(":f :write :data 1") + &echoed(":f :read :data 7"), "line 1: :data", "in :value"),
-        (write.clone() + &operation(":f :read", ":f :read :data 7"), "line 4: :data", "in :value"),
+        (echoed(":f :write :data 1") + &echoed(":f :read :data 7"), "line 1: :value", "is needed in this event"),
+        (write.clone() + &operation(":f :read", ":f :read :data 7"), "line 4: :value", "is needed in this event"),
+        (write.clone() + &operation(":f :read :value 1", ":f :read"), "line 4: :value", "write nil"),
+        ("0 :invoke :read 1\n0 :ok :read".into(), "line 2: :value", "write nil"),
+        (operation(":f :write :value 1", ":f :write :success false"), "line 2: :success", ":type :fail"),
+        (operation(":f :read :key 1", ":f :read :value 0 :found? false"), "line 2: :found?", ":type :fail"),
         (
             write.clone() + &operation(":f :read :value nil", ":f :read :value nil :data 7"),
             "line 4: :data",
@@ -143,7 +147,7 @@ fn what_could_change_the_verdict_is_refused_by_name() {
             "line 3",
             "no log prefix",
         ),
-        (echoed(":f :cas :from 1 :to 2"), "line 1: :from", "could change the verdict"),
+        (echoed(":f :cas :from 1 :to 2"), "line 1: :value", "is needed in this event"),
         (operation(":f :read", ":f :read :value nil :result 3"), "line 2: :result", "could change the verdict"),
         (echoed(":f :cas :value [1 2] :success false"), "line 2: :success", ":swapped false"),
         (echoed(":f :cas :value [1 2] :swapped :no"), "line 2: :swapped", "true or false"),
@@ -260,35 +264,58 @@ fn times_are_compared_by_their_value_however_they_are_written() {
 }
 
 #[test]
-fn a_key_is_not_taken_for_an_id() {
-    let on = |field: &str, f: &str, key: u8, value: u8| echoed(&format!(":f :{f} :{field} :r{key} :value {value}"));
-    let writes = |field: &str| (0..20).map(|key| on(field, "write", key, key)).collect::<String>();
-    let refused = |field: &str| Err(format!("line 3: :{field}"));
-    // Many keys are written, and one is read back.
-    assert_eq!(outcome(&(writes("name") + &on("name", "read", 3, 3))), refused("name"));
-    // A usual name of the key counts even if no value repeats, or if an invocation lacks the field.
-    assert_eq!(outcome(&(writes("register") + &on("register", "read", 99, 19))), refused("register"));
-    let partly = echoed(":f :write :value 1") + &writes("register") + &on("register", "read", 3, 3);
-    assert_eq!(outcome(&partly), refused("register"));
+fn a_time_that_cannot_be_read_is_refused() {
+    let stale = |clock: &str| {
+        let at =
+            |fields: &str, second: u8| echoed(&format!("{fields} :time {}", clock.replace('?', &second.to_string())));
+        at(":f :read :value nil", 7).replace(":process 0", ":process 1") + &at(":f :write :value 1", 3)
+    };
+    for clock in ["\"2024-05-01 12:00:0?,123\"", "\"May 1 12:00:0?\"", "\"?ms\"", "[? 0]", "?/2", "\"NaN\""] {
+        let error = parse(&stale(clock)).unwrap_err();
+        assert!(error.to_string().starts_with("line 1: :time: a number or an ISO 8601"), "{clock}: {error}");
+    }
+    // The forms that the error names are read, and so are negative numbers.
+    for clock in ["1.2?", "\"2024-05-01T12:00:0?.123Z\"", "\"2024-05-01 12:00:0?.123\"", "\"12:00:0?.123\"", "-?e-?"] {
+        assert_eq!(outcome(&stale(clock)), Err("line 3: :time".to_owned()), "{clock}");
+    }
+    for unknown in ["-1", "nil"] {
+        assert_eq!(outcome(&stale(unknown)), Ok(true), "{unknown}");
+    }
 }
 
 #[test]
-fn a_verdict_that_depends_on_an_unknown_field_being_the_key_is_refused() {
-    let named = |f: &str, name: &str, value: u8| echoed(&format!(":f :{f} :name :{name} :value {value}"));
-    let write = named("write", "a", 1);
-    let refused = Err("line 3: :name".to_owned());
-    assert_eq!(outcome(&(write.clone() + &named("read", "b", 1))), refused);
-    assert_eq!(outcome(&(write.clone() + &named("read", "b", 1)).replace(":value", ":key 1 :value")), refused);
-    assert_eq!(outcome(&[write.clone(), named("write", "b", 2), named("read", "a", 1)].concat()), refused);
-    assert_eq!(outcome(&[write.clone(), named("write", "b", 2), named("read", "b", 2)].concat()), Ok(true));
-    assert_eq!(outcome(&(write.clone() + &named("read", "b", 7))), Ok(false));
-    // A field that differs in every operation of a longer history is an id.
-    let reads: String = (0..20).map(|id| named("read", &format!("id{id}"), 1)).collect();
-    assert_eq!(outcome(&(write + &reads)), Ok(true));
+fn without_keys_a_field_that_may_be_the_key_is_refused() {
+    let on = |field: &str, f: &str, key: u8, value: u8| echoed(&format!(":f :{f} :{field} :r{key} :value {value}"));
+    let writes = |field: &str| (0..20).map(|key| on(field, "write", key, key)).collect::<String>();
+    let refused = |line: u8, field: &str| Err(format!("line {line}: :{field}"));
+    for field in ["name", "register", "id"] {
+        // Many keys are written, and one is read back.
+        assert_eq!(outcome(&(writes(field) + &on(field, "read", 3, 3))), refused(3, field));
+    }
+    assert_eq!(outcome(&(on("name", "write", 1, 1) + &on("name", "read", 2, 1))), refused(3, "name"));
+    assert_eq!(outcome(&(echoed(":f :write :value 1") + &on("name", "read", 2, 1))), refused(3, "name"));
     let json = r#"{"process":0,"type":"invoke","f":"write","name":"a","value":1}
         {"process":1,"type":"invoke","f":"read","name":"b"}
         {"process":1,"type":"ok","f":"read","name":"b","value":1}"#;
     assert_eq!(outcome(json), Err("line 2: name".to_owned()));
+    assert_eq!(outcome(&json.replace("name", "key")), Ok(false));
+}
+
+#[test]
+fn a_field_that_is_no_key_leaves_the_verdict() {
+    let verdicts = |write: &str, read: &str| {
+        let write = echoed(&format!(":f :write :value 1 {write}"));
+        ["1", "nil"].map(|value| outcome(&(write.clone() + &echoed(&format!(":f :read :value {value} {read}")))))
+    };
+    let right = [Ok(true), Ok(false)];
+    for field in ["thread", "server", "seq", "name", "register"] {
+        assert_eq!(verdicts(&format!(":key :x :{field} 1"), &format!(":key :x :{field} 2")), right, "{field}");
+    }
+    for field in ["thread", "server", "seq", "id", "op-id", "requestId", "uuid"] {
+        assert_eq!(verdicts(&format!(":{field} 1"), &format!(":{field} 2")), right, "{field}");
+    }
+    let swapped = echoed(":f :cas :value [nil 1] :retried false") + &echoed(":f :read :value 1");
+    assert_eq!(outcome(&swapped), Ok(true));
 }
 
 #[test]
@@ -328,7 +355,7 @@ fn the_edn_of_the_first_release_is_read() {
     assert!(verdict(&file).holds() && file.warnings().is_empty());
 }
 
-/// Goal: what has one sensible meaning is read, with a warning if a field was skipped or is missing.
+/// Goal: what has one sensible meaning is read, with a warning if a field was skipped.
 #[test]
 fn harmless_irregularities_are_read() {
     let write = echoed(":f :write :value 1");
@@ -338,7 +365,7 @@ fn harmless_irregularities_are_read() {
         (write.clone() + &nemesis(":disk-nemesis", ":f :fill"), 1, ""),
         (write.clone() + &nemesis(":file-nemesis", ":f :delete :value \"wal\""), 1, ""),
         (write.clone() + "{:process :partitioner :type :info :f :start}", 1, ""),
-        (echoed(":f :read") + &write, 2, "a missing :value was read as nil, first on line 2"),
+        (operation(":f :read", ":f :read :value nil") + &write, 2, ""),
         (echoed(":f :read :value nil :from \"n1\""), 1, "skipped unknown fields: \"from\""),
         (served("nil") + &write + &served("1"), 3, "skipped unknown fields: \"by\""),
         (echoed(":f :write :value 1 :path \"/a\"").repeat(2), 2, "skipped unknown fields: \"path\""),

@@ -69,10 +69,9 @@ test('a violation names the option that explains it, and the option is taken', a
 
 test('what the parser skips or refuses is reported in Chinese too', async () => {
   const { warningReasons: warnings } = await workshop.readHistory(`
-    {:process 0 :type :invoke :f :write :value 1 :shard 1} {:process 0 :type :ok :f :write}
-    {:process 1 :type :invoke :f :read} {:process 1 :type :ok :f :read}`);
-  expect(warnings.length).toBe(2);
-  for (const warning of warnings) expect(chineseError({ ...warning, message: '' })).toMatch(/第 \d 行|已跳过/);
+    {:process 0 :type :invoke :f :write :value 1 :shard 1} {:process 0 :type :ok :f :write}`);
+  expect(warnings.length).toBe(1);
+  for (const warning of warnings) expect(chineseError({ ...warning, message: '' })).toMatch(/已跳过/);
   const refusal = (text: string) => workshop.readHistory(text).then(() => '', chineseError);
   expect(await refusal('{:process 0 :type :invoke :value [[:append 1 1]]}')).toContain('第 1 行：:value：不支持事务');
   expect(await refusal('about 0\t:invoke\t:read\tnil\n0\t:ok\t:read\t1')).toContain('第 2 行：这个事件没有日志前缀');
@@ -85,7 +84,8 @@ test('a verdict that depends on how the file is read is refused, in Chinese too'
   const joined = operation(1, ':f :read :value nil :time 2') + operation(0, ':f :write :value 1 :time 1');
   expect(await refusal(joined)).toContain('第 3 行：:time：时间在这里变小了');
   const named = operation(0, ':f :write :name :a :value 1') + operation(0, ':f :read :name :b :value 1');
-  expect(await refusal(named)).toContain('第 3 行：:name：结论取决于这个字段是不是键');
-  expect(await refusal(operation(0, ':f :read :data 7'))).toContain('第 2 行：:data：');
+  expect(await refusal(named)).toContain('第 3 行：:name：没有任何操作指明键');
+  expect(await refusal(operation(0, ':f :read :data 7'))).toContain('第 2 行：:value：');
+  expect(await refusal(operation(0, ':f :write :value 1 :time :noon'))).toContain('第 1 行：:time：这里须为数字');
   expect(await refusal('{"type":"history","model":"kv"}')).toContain('没有客户端操作');
 });

@@ -25,9 +25,10 @@ const UNSUPPORTED: [(&str, &[&str]); 10] = [
     ("unique-ids", &["generate"]),
 ];
 
-/// Diagnostic fields that Jepsen adds. They are skipped without a warning.
-const DIAGNOSTIC_FIELDS: [&str; 5] = ["error", "exception", "node", "debug", "latency"];
-const MAX_OTHER_FIELDS: usize = 256;
+/// Fields that say where and how an operation ran, and never what it did. They are skipped without a warning.
+const DIAGNOSTIC_FIELDS: [&str; 10] =
+    ["error", "exception", "debug", "latency", "node", "server", "thread", "worker", "seq", "retried"];
+pub(super) const MAX_OTHER_FIELDS: usize = 256;
 
 #[derive(Default)]
 pub(super) struct Event<'a> {
@@ -140,14 +141,11 @@ impl<'a> Event<'a> {
 
     /// Whether a completed cas found the expected value.
     pub(super) fn swapped(&self) -> Result<bool, SimError> {
-        // Other tools mark a mismatch with a field such as `:success false`.
-        let is_failure = |(_, value): &&(Cow<'_, str>, Form<'_>)| *value == Form::Bool(false);
-        match (present(self.swapped.as_ref()), self.others.iter().find(is_failure)) {
+        match present(self.swapped.as_ref()) {
             _ if self.is_mismatch() => Ok(false),
-            (Some(Form::Bool(swapped)), _) => Ok(*swapped),
-            (Some(_), _) => Err(reasons::needs_swapped().at(":swapped")),
-            (None, Some((name, _))) => Err(reasons::misplaced_outcome().at(format!(":{name}"))),
-            (None, None) => Ok(true),
+            Some(Form::Bool(swapped)) => Ok(*swapped),
+            Some(_) => Err(reasons::needs_swapped().at(":swapped")),
+            None => Ok(true),
         }
     }
 }

@@ -6,9 +6,9 @@ mod form;
 mod hint;
 mod json;
 mod pairing;
-mod readings;
 mod text;
-mod warnings;
+mod time_order;
+mod unknown_fields;
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -20,7 +20,7 @@ use self::form::Form;
 pub use self::hint::Hint;
 use self::hint::reads_nil;
 use self::pairing::Pairing;
-use self::readings::Readings;
+use self::time_order::TimeOrder;
 use super::DEFAULT_BUDGET;
 use super::history::{History, Model, Operation, Status};
 use super::jepsen::HEADER;
@@ -49,7 +49,7 @@ pub struct HistoryFile {
     pub(super) locations: Vec<Location>,
     pub(super) warnings: Vec<SimError>,
     pub(super) client_names: BTreeMap<u64, Arc<str>>,
-    readings: Readings,
+    time_order: Option<TimeOrder>,
 }
 
 /// The syntax of a history file.
@@ -128,14 +128,14 @@ impl HistoryFile {
     }
 
     pub(super) fn of_jsonl(history: History, locations: Vec<Location>) -> Self {
-        let (warnings, client_names, readings) = Default::default();
-        Self { history, format: FileFormat::Jsonl, locations, warnings, client_names, readings }
+        let (warnings, client_names, time_order) = Default::default();
+        Self { history, format: FileFormat::Jsonl, locations, warnings, client_names, time_order }
     }
 
-    /// The history alone, unless another reading of the file gives another verdict at some level.
+    /// The history alone, unless the order of its `:time` gives another verdict at some level.
     pub(super) fn into_history(self) -> Result<History, SimError> {
         let mut decided = Vec::new();
-        for level in Level::ALL.into_iter().filter(|_| !self.readings.is_empty()) {
+        for level in Level::ALL.into_iter().filter(|_| self.time_order.is_some()) {
             decided.push((level, self.check(level, &decided, DEFAULT_BUDGET, &|_| {})?));
         }
         Ok(self.history)
@@ -192,7 +192,7 @@ impl HistoryFile {
         self.format
     }
 
-    /// What the reader skipped or assumed, one sentence each.
+    /// What the reader skipped, one sentence each.
     pub fn warnings(&self) -> &[SimError] {
         &self.warnings
     }
@@ -222,8 +222,8 @@ impl HistoryFile {
     /// As [`Level::check_after`], but a violation names operations by their line and `:index`. After each key,
     /// `progress` is called with the number of operations on that key.
     ///
-    /// If `:time` contradicts the order of the lines, or an unknown field may be part of the key, each reading is checked within
-    /// `budget`. Different verdicts are an error, which names the line and the field.
+    /// If `:time` contradicts the order of the lines, each order is checked within `budget`. Different verdicts
+    /// are an error, which names the line and the field.
     pub fn check(
         &self,
         level: Level,
@@ -249,18 +249,15 @@ impl HistoryFile {
         {
             conflict.words.push_str(". A read of nil means that the key is unset; Knossos lets it match any value");
         }
-        for (history, error) in self.readings.of(&self.history) {
-            if matches!(verdict, Verdict::Exhausted { .. }) {
-                break;
-            }
-            match level.check_after(decided, &history, budget) {
-                Verdict::Exhausted { steps, .. } => verdict = Verdict::Exhausted { steps, key: None },
-                other if other.holds() == verdict.holds() => {}
-                _ if self.format == FileFormat::JepsenJson => return Err(json::without_colon(error.clone())),
-                _ => return Err(error.clone()),
-            }
+        let Some(order) = self.time_order.as_ref().filter(|_| !matches!(verdict, Verdict::Exhausted { .. })) else {
+            return Ok(verdict);
+        };
+        match level.check_after(decided, &order.applied_to(&self.history), budget) {
+            Verdict::Exhausted { steps, .. } => Ok(Verdict::Exhausted { steps, key: None }),
+            other if other.holds() == verdict.holds() => Ok(verdict),
+            _ if self.format == FileFormat::JepsenJson => Err(json::without_colon(order.error.clone())),
+            _ => Err(order.error.clone()),
         }
-        Ok(verdict)
     }
 }
 

@@ -9,8 +9,8 @@ use super::super::jsonl::in_line;
 use super::super::value::{MAX_INTEGER, Value};
 use super::event::{Atoms, Event, present, required_name};
 use super::form::Form;
-use super::readings::{Evidence, fingerprint};
-use super::warnings::Warnings;
+use super::time_order::Times;
+use super::unknown_fields::{Fingerprint, UnknownFields, fingerprint};
 use super::{FileFormat, HistoryFile, Location, ReadOptions};
 use crate::base::error::{ErrorCode, SimError};
 use crate::base::reasons;
@@ -32,12 +32,9 @@ pub(super) struct Pairing {
     /// The number of events so far, which serves as the clock.
     clock: u64,
     last_index: Option<u64>,
-    /// Whether a successful read has a `:value` other than nil.
-    has_result: bool,
-    /// The error for the first read of nil that gained an unknown field. Unless `has_result`, that field may hold the results.
-    result_elsewhere: Option<SimError>,
-    evidence: Evidence,
-    pub(super) warnings: Warnings,
+    times: Times,
+    unknown_fields: UnknownFields,
+    pub(super) warnings: Vec<SimError>,
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -51,15 +48,15 @@ struct Pending {
     /// Its position in `operations`.
     at: usize,
     function: &'static str,
-    /// A fingerprint of each unknown field with its value.
-    others: Vec<u64>,
+    /// Each unknown field with its value.
+    others: Vec<Fingerprint>,
 }
 
 impl Pairing {
     /// Adds the next event. An error names its line.
     pub(super) fn add(&mut self, event: &Event<'_>) -> Result<(), SimError> {
         let is_of_client = self.pair(event).map_err(|error| in_line(event.line, error))?;
-        self.evidence.add_event(event, is_of_client);
+        self.times.add(event, is_of_client)?;
         self.clock += 1;
         Ok(())
     }
@@ -71,13 +68,11 @@ impl Pairing {
         header: Option<History>,
         options: &ReadOptions,
     ) -> Result<HistoryFile, SimError> {
-        if let Some(error) = self.result_elsewhere.take().filter(|_| !self.has_result) {
-            return Err(error);
-        }
         if header.is_none() && self.operations.is_empty() {
             return Err(super::no_operations());
         }
         let mut history = header.unwrap_or_else(|| History::new("", self.model()));
+        self.warnings.extend(self.unknown_fields.finish()?);
         options.apply(&mut history)?;
         for (operation, location) in self.operations.iter().zip(&self.locations) {
             check(operation, history.model).map_err(|error| {
@@ -97,9 +92,9 @@ impl Pairing {
             history,
             format,
             locations: self.locations,
-            warnings: self.warnings.into_list(),
+            warnings: self.warnings,
             client_names: names.collect(),
-            readings: self.evidence.into_readings(),
+            time_order: self.times.into_order(),
         })
     }
 
@@ -126,7 +121,7 @@ impl Pairing {
             "info" => Some(Status::Unknown),
             _ => return Err(reasons::bad_event_type().at(":type")),
         };
-        self.warnings.skip_fields(event.others.iter().map(|(name, _)| &**name));
+        self.unknown_fields.add(event, status == Some(Status::Ok) && !event.is_mismatch())?;
         match status {
             None => self.invoke(event, process)?,
             Some(status) => self.complete(event, &process, status)?,
@@ -149,12 +144,14 @@ impl Pairing {
             return Err(reasons::still_pending(process, line).at(":process"));
         }
         let (key, value) = event.key_and_value(function, &mut self.atoms)?;
-        self.evidence.add_invocation(event);
+        if key.is_none() {
+            self.unknown_fields.add_keyless(event);
+        }
         if function == "delete" && key.is_none() && value != Form::Nil {
             return Err(reasons::delete_with_value().at(":value"));
         }
-        if value == Form::Nil && !matches!(function, "read" | "delete") {
-            self.accept_nil(event)?;
+        if event.value.is_none() && !matches!(function, "read" | "delete") {
+            return Err(reasons::needs_value().at(":value"));
         }
         let act = self.atoms.act(function, &value).map_err(|error| error.at(":value"))?;
         if *self.is_keyed.get_or_insert(key.is_some()) != key.is_some() {
@@ -221,26 +218,13 @@ impl Pairing {
         if let Act::Cas { swapped, .. } = &mut operation.act {
             *swapped = event.swapped()?;
         }
-        if function != "read" {
-            return Ok(());
-        }
-        if event.value.is_none() {
-            return self.accept_nil(event);
-        }
-        self.has_result |= value != Form::Nil;
-        if !self.has_result && self.result_elsewhere.is_none() {
-            let gained = event.others.iter().find(|field| !pending.others.contains(&fingerprint(field)));
-            self.result_elsewhere = gained.map(|(name, _)| in_line(event.line, misplaced_value(name)));
+        if function == "read" {
+            if event.value.is_none() {
+                return Err(reasons::needs_value().at(":value"));
+            }
+            self.unknown_fields.add_read(event, &value, &pending.others);
         }
         Ok(())
-    }
-
-    /// Takes a value that is needed and not given for nil, unless an unknown field may hold it.
-    fn accept_nil(&mut self, event: &Event<'_>) -> Result<(), SimError> {
-        if event.value.is_none() {
-            self.warnings.missing_value.get_or_insert(event.line);
-        }
-        event.others.first().map_or(Ok(()), |(name, _)| Err(misplaced_value(name)))
     }
 
     fn model(&self) -> Model {
@@ -272,10 +256,6 @@ impl fmt::Display for Process {
             Self::Name(name) => Value::Text(name.clone()).fmt(f),
         }
     }
-}
-
-fn misplaced_value(field: &str) -> SimError {
-    reasons::misplaced_value().at(format!(":{field}"))
 }
 
 /// An `:index`. Jepsen writes -1 for one that it does not know.

@@ -81,7 +81,7 @@ pub(super) fn read_log(text: &str, pairing: &mut Pairing) -> Result<(), SimError
             (None, _) => is_in_report |= REPORT_MARKS.iter().any(|mark| content.contains(mark)),
         }
     }
-    pairing.warnings.repeated_event = first_bare;
+    pairing.warnings.extend(first_bare.map(|line| reasons::skipped_unprefixed(line + 1)));
     Ok(())
 }
 
