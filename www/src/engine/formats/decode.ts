@@ -17,6 +17,10 @@ export function decodeText(bytes: Uint8Array): string {
   return text;
 }
 
+/** As `decodeText`, with U+FFFD for bytes that are not text. It serves only to find out what kind of file they are. */
+export const decodeLoosely = (bytes: Uint8Array): string =>
+  new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8').decode(bytes);
+
 /** The text of a file or a download. */
 export const readText = async (file: Blob | Response): Promise<string> =>
   decodeText(new Uint8Array(await file.arrayBuffer()));

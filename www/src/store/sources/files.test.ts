@@ -21,6 +21,16 @@ test.for([
   await expect(open('story', bytes, zh)).rejects.toThrow('请另存为 UTF-8');
 });
 
+test('a Jepsen log may have other bytes outside its operations, as on the command line', async () => {
+  const log = (value: string) =>
+    Buffer.from(
+      `INFO jepsen.db - démarré\nINFO jepsen.util - 0 :invoke :write "${value}"\nINFO jepsen.util - 0 :ok :write "${value}"`,
+      'latin1',
+    );
+  await expect(open('jepsen.log', log('e'))).resolves.toMatchObject({ history: { operations: [{ kind: 'put' }] } });
+  await expect(open('jepsen.log', log('é'))).rejects.toThrow(/line 2.*save it as UTF-8/);
+});
+
 test.for([
   ['a.json', `${FENCE}json\n${SCENARIO}\n${FENCE}\n`],
   ['a.md', `Try this:\r\n\r\n~~~\r\n${SCENARIO}\r\n~~~\r\n`],

@@ -1,9 +1,9 @@
 import type { HistoryFile } from '../../analysis/clients/history-file.js';
 import { MAX_JSON } from '../../engine/arguments.js';
+import { decodeLoosely, decodeText } from '../../engine/formats/decode.js';
 import type { Run } from '../../engine/run.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import { errorText, loadModule } from '../failure.js';
-import { readChosenFile } from './chosen-file.js';
 import { detectKind } from './file-kind.js';
 import { openSource, type Source } from './source.js';
 
@@ -30,14 +30,19 @@ interface OpenedRun {
 export async function openFile(file: File, t: PanelStrings): Promise<OpenedRun | HistoryFile> {
   const words = t.share;
   const { name, size } = file;
-  const text = await readChosenFile(file, MAX_FILE, t);
-  const kind = detectKind(name, text);
+  if (size > MAX_FILE) throw new Error(words.tooLarge(name, size, MAX_FILE));
+  const buffer = await file.arrayBuffer().catch(() => {
+    throw new Error(words.unreadable(name));
+  });
+  const bytes = new Uint8Array(buffer);
+  const kind = detectKind(name, decodeLoosely(bytes));
   if (kind.is !== 'trace' && kind.is !== 'history' && kind.is !== 'recordedRun' && size > MAX_RUN)
     throw new Error(words.tooLarge(name, size, MAX_RUN));
   if (kind.is === 'notJson') throw new Error(words.notJson(name, kind.why));
   if (kind.is === 'foreign' || kind.is === 'emptyFile' || kind.is === 'fenced') throw new Error(words[kind.is](name));
   try {
-    if (kind.is === 'history') return await openHistory(text, name);
+    if (kind.is === 'history') return await openHistory(new Blob([bytes]), name);
+    const text = decodeText(bytes);
     if (kind.is === 'trace') return await openTrace(text, name, t);
     return await openRun(text, words.opened(name), false);
   } catch (error) {
@@ -45,9 +50,9 @@ export async function openFile(file: File, t: PanelStrings): Promise<OpenedRun |
   }
 }
 
-async function openHistory(text: string, name: string): Promise<HistoryFile> {
-  const history = await (await loadWorkshop()).readHistory(text);
-  return { name, text, history, initial: '', nilMatchesAny: false };
+async function openHistory(contents: Blob, name: string): Promise<HistoryFile> {
+  const history = await (await loadWorkshop()).readHistory(contents);
+  return { name, contents, history, initial: '', nilMatchesAny: false };
 }
 
 async function loadWorkshop() {

@@ -186,10 +186,10 @@ class HistoryPanel implements RunPanel, Resumable {
     this.#runCheck.start(endTimeMs, (hooks) => checkRecording(recording, hooks));
   }
 
-  #checkFile({ text, initial, nilMatchesAny }: HistoryFile, imported: ImportedHistory): void {
+  #checkFile({ contents, initial, nilMatchesAny }: HistoryFile, imported: ImportedHistory): void {
     const options = { ...initialOption(initial), nilMatchesAny };
     this.#fileCheck.start(imported.end, async (hooks) =>
-      imported.renumber(await runCheck((workshop) => workshop.check(text, { ...options, ...hooks }))),
+      imported.renumber(await runCheck((workshop) => workshop.check(contents, { ...options, ...hooks }))),
     );
   }
 }
