@@ -77,6 +77,11 @@ fn is_header(line: &Line, row: &Row<'_>, below: &[Line]) -> Result<bool, ParsePr
                     && (numbers.len() > 1 || rows().all(|row| row.length() == 1))
             }
         };
+        // If the cells below an empty corner are empty too, `,1,2,3` may be the indexes or a log.
+        let has_empty_corner = matches!(cells(&line.text)[..], ["", .., last] if is_number(last));
+        if !is_header && has_empty_corner && numbers.len() > 1 && counts_from_one(&numbers) {
+            return Err(ParseProblem::AmbiguousLine { found: quote(&line.text) });
+        }
         return if is_header { check_indexes(numbers).map(|()| true) } else { Ok(false) };
     }
     let cells = cells(&line.text);
