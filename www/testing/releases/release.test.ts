@@ -35,10 +35,14 @@ test.each(distinctRows('runs.jsonl'))(
   },
 );
 
+/** Restarts a node with stored options. Those of 1d923e43 have `checkMembers`, which a program must now leave out. */
+const restart = ({ checkMembers: _, ...options }: node.NodeOptions & { checkMembers?: true }) =>
+  node.RaftNode.create(options);
+
 test.each(distinctRows('nodes.jsonl'))(
   'a RaftNode of $release restarts from its writes (%#)',
   async ({ options, state }) => {
-    const restarted = await node.RaftNode.create(options);
+    const restarted = await restart(options);
     const found = { ...restarted.status(), log: restarted.log() };
     restarted.dispose();
     const json = JSON.stringify(found, (_, value) => (value instanceof Uint8Array ? [...value] : value));
@@ -55,10 +59,10 @@ describe('the writes of a RaftNode of 1d923e43 with `checkMembers`', () => {
     ['a snapshot', checked.find(({ options }) => options.writes[0].snapshot !== null)],
   ])('refuse a restart with other members than those in %s', async (_, { options }) => {
     const refusal = (path: string) => ({ code: 'invalidArgument', details: { path } });
-    await expect(node.RaftNode.create({ ...options, voters: [1, 2, 3, 4], learners: [] })).rejects.toMatchObject(
+    await expect(restart({ ...options, voters: [1, 2, 3, 4], learners: [] })).rejects.toMatchObject(
       refusal('options.voters'),
     );
-    await expect(node.RaftNode.create({ ...options, learners: [] })).rejects.toMatchObject(refusal('options.learners'));
+    await expect(restart({ ...options, learners: [] })).rejects.toMatchObject(refusal('options.learners'));
   });
 });
 
