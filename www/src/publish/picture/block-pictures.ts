@@ -3,9 +3,9 @@
 import { type Appearance, attributesOf, type FileBlock } from '../bake/page/blocks.js';
 import { pictureProgressLines, progressLines } from '../markdown/progress.js';
 import { recordElement } from '../markdown/recorder.js';
-import { type DrawOptions, describeProblem, drawPictures, type Pictures } from './picture-renderer.js';
+import { type DrawOptions, describeProblem, drawAnimation, drawPictures, type Pictures } from './picture-renderer.js';
 
-export type PictureRequest = Appearance & DrawOptions;
+export type PictureRequest = Appearance & DrawOptions & { animate?: boolean | undefined };
 
 export interface BlockPictures {
   /** From the block's `id` line. */
@@ -26,12 +26,10 @@ export async function picturesOf(
   const { lang, theme } = request;
   const attributes = attributesOf(block, { lang, theme: theme === 'both' ? 'light' : theme });
   const recording = await recordElement(attributes, { allEvents: false, onProgress: progressLines(onProgress) });
-  const { pictures, warnings } = drawPictures(
-    { attributes, recording },
-    request,
-    progressLines(onProgress, 'drawing'),
-    pictureProgressLines(onProgress),
-  );
+  const figure = { attributes, recording };
+  const { pictures, warnings } = request.animate
+    ? await drawAnimation(figure, request)
+    : drawPictures(figure, request, progressLines(onProgress, 'drawing'), pictureProgressLines(onProgress));
   return {
     id: attributes.id,
     pictures,
