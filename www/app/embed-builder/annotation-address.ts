@@ -21,6 +21,10 @@ export function parseAnnotations(hash: string): Annotations {
         ]
       : [];
   });
+  const removed = options
+    .get('removed')
+    ?.match(/\d{1,9}/g)
+    ?.map(Number);
   const until = options.get('until') ?? '';
   return {
     title: options.get('title') ?? '',
@@ -29,6 +33,7 @@ export function parseAnnotations(hash: string): Annotations {
     isPending: options.get('captions') === 'auto',
     isComplete: options.get('captions') === 'all',
     unplaced: options.getAll('unplaced'),
+    ...(removed && { removed }),
   };
 }
 
@@ -40,6 +45,7 @@ export function formatAnnotations({
   isPending,
   isComplete,
   unplaced = [],
+  removed = [],
 }: Annotations): string {
   const options = new URLSearchParams(title ? { title } : {});
   for (const { timeMs, step, replaces, text } of captions)
@@ -49,6 +55,7 @@ export function formatAnnotations({
     );
   const generated = captions.flatMap(({ isGenerated }, at) => (isGenerated ? at + 1 : []));
   if (generated.length > 0) options.set('generated', generated.join('.'));
+  if (removed.length > 0) options.set('removed', removed.join('.'));
   for (const text of unplaced) options.append('unplaced', text);
   if (until !== undefined) options.set('until', String(until));
   if (isPending || isComplete) options.set('captions', isPending ? 'auto' : 'all');

@@ -3,8 +3,10 @@
 import { type Language, loadStrings } from '../../src/i18n/index.js';
 import { type Annotations, isBlank } from '../../src/publish/captions/annotations.js';
 import type { Omission } from '../../src/publish/captions/auto-captions.js';
+import { displayIn } from '../../src/scenario/presentation/display.js';
 import { withOption } from '../../src/scenario/text-form/editing.js';
 import { optionsIn } from '../../src/scenario/text-form/options.js';
+import { hasActions } from '../../src/store/author-marks.js';
 import { loadModule } from '../../src/store/failure.js';
 import { isTextFormInPlace, type Source } from '../../src/store/sources/source.js';
 import { ID_PATTERN } from '../../src/util/random-id.js';
@@ -67,6 +69,10 @@ export function choicesFor(address: Pick<Location, 'search' | 'hash'>): Choices 
     name in lines || (name === 'show' && value === DEFAULT_VIEWS) ? undefined : value,
   ]);
   const annotations = parseAnnotations(address.hash);
+  // A link alone is a run that has just been shared, so its figure ends at the link's step and leaves out what was rewound.
+  // One with captions at its steps is a figure already.
+  const isOnlyLink = entries.length === 1 && run.src?.startsWith('#') && formatAnnotations(annotations) === '';
+  if (isOnlyLink && !isText && !displayIn(address.hash).captions) annotations.isPending = true;
   return {
     source: annotations.isPending ? 'run' : isText ? 'text' : isRun ? 'run' : 'scenario',
     scenario: { scenario: DEFAULT_SCENARIO, ...(isRun ? {} : run) },
@@ -169,7 +175,7 @@ export interface Captioned {
  * page, if that is a post of the same run. Their ids decide, and where one has no id, their actions do.
  */
 export async function withCaptions(choices: Choices, language: Language, earlierHash = ''): Promise<Captioned> {
-  const [{ annotateRun }, { firstOutage }, { continues, hasActions, withEarlierEdits }, t] = await Promise.all([
+  const [{ annotateRun }, { firstOutage }, { continues, withEarlierEdits }, t] = await Promise.all([
     loadModule(import('../../src/publish/captions/auto-captions.js')),
     loadModule(import('../../src/publish/captions/opening.js')),
     loadModule(import('./earlier-edits.js')),

@@ -36,11 +36,17 @@ export function withEarlierEdits(next: Post, earlier: Post, t: Strings): Omit<Po
     .map((one): Caption => (wasGenerated(one) && generatedAt(base.captions, one)) || one);
   const differing = numbered(without(saved, base.captions));
   const typed = differing.filter(({ isGenerated }) => !isGenerated);
-  const removed = without(base.captions, saved).filter(fits);
-  const generated = next.annotations.captions.filter(({ step }) => !removed.some((one) => one.step === step));
+  // A run may have no caption where a shorter or a longer one has, as when a second write turns the first into a series.
+  const replacing = typed.filter((one) => !generatedAt(saved, one) && generatedAt(next.annotations.captions, one));
+  const removed = [...without(base.captions, saved), ...replacing]
+    .map(({ step = 0 }) => step)
+    .concat(earlier.annotations.removed ?? [])
+    .filter((step) => step <= shared);
+  const generated = next.annotations.captions.filter(({ step = 0 }) => !removed.includes(step));
+  const dormant = new Set(removed.filter((step) => !next.annotations.captions.some((one) => one.step === step)));
   // Another release may also tell an event at another step. Today's caption of it counts as removed, so the stored one stays.
   const own = differing.filter((one) => !one.isGenerated || !generatedAt(generated, one));
-  const kept = saved.filter((one) => fits(one) && (own.includes(one) || removed.some(({ step }) => step === one.step)));
+  const kept = saved.filter((one) => fits(one) && (own.includes(one) || removed.includes(one.step ?? 0)));
   const captions = [...without(generated, kept), ...kept].sort(byPosition);
 
   const typedTitle = earlier.annotations.title === base.title ? '' : earlier.annotations.title;
@@ -52,7 +58,7 @@ export function withEarlierEdits(next: Post, earlier: Post, t: Strings): Omit<Po
   ];
   const placed = ['', title, ...captions.map(({ text }) => text)].map((text) => text.trim());
   const unplaced = [...new Set(texts)].filter((text) => !placed.includes(text.trim()));
-  const annotations = { ...next.annotations, title, captions, unplaced };
+  const annotations = { ...next.annotations, title, captions, unplaced, removed: [...dormant] };
   if (shared < 0)
     return {
       annotations,
@@ -94,8 +100,6 @@ const without = (captions: Caption[], others: Caption[]): Caption[] =>
   captions.filter(({ step, text }) => !others.some((one) => one.step === step && one.text === text));
 
 const differ = (a: unknown, b: unknown): boolean => JSON.stringify(a) !== JSON.stringify(b);
-
-export const hasActions = (run: Cluster): boolean => actionsOf(readSavedRun(run)).length > 0;
 
 /** Whether `next` has the scenario and the seed of `earlier`, and begins with all its actions. */
 export function continues(next: Cluster, earlier: Cluster): boolean {

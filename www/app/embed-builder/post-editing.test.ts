@@ -65,6 +65,32 @@ test('edits and options stay when the run goes on', async () => {
   expect(second).toMatchObject({ annotations: { title: 'Mine', unplaced: [] }, options: first.options });
 });
 
+test.for([
+  ['rewritten', [{ text: 'Mine.', isGenerated: false }], true],
+  ['rewritten in an address that lists no removed steps', [{ text: 'Mine.', isGenerated: false }], false],
+  ['removed', [], true],
+] as const)('a caption stays %s after a second write and its Undo', async ([, edits, listsRemoved]) => {
+  const run = await open({ servers: 5, seed: 1, preset: 'paper' });
+  const write = (value: string) => {
+    run.client('A').put('x', value);
+    run.advance(200);
+  };
+  run.advance(500);
+  write('1');
+  const { step } = run.frame().header;
+  const first = await post(run);
+  first.annotations.captions = first.annotations.captions.flatMap((one) =>
+    one.text.includes('confirms the write') ? edits.map((edited) => ({ ...one, ...edited })) : one,
+  );
+  write('2');
+  const second = await post(run, first);
+  if (!listsRemoved) second.annotations.removed = [];
+  run.seek(step);
+  const third = await post(run, second);
+  expect(textsOf(third)).toEqual(textsOf(first));
+  expect(textsOf(third).join()).not.toContain('confirms the write');
+});
+
 test('a post of 0.1.9 keeps each of its captions when its run goes on, and gets no second one for the same news', async () => {
   const { edited } = JSON.parse(
     readFileSync(new URL('../../fixtures/1a5f9a50/embed-page.json', import.meta.url), 'utf8'),

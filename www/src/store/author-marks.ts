@@ -56,6 +56,8 @@ export function actionsOf({ branches, current }: SavedRun): RecordedAction[] {
   );
 }
 
+export const hasActions = (run: Cluster): boolean => actionsOf(readSavedRun(run)).length > 0;
+
 /** The marks on the current branch and its ancestors, up to each fork. */
 export function marksOf({ branches, current }: SavedRun, marks: readonly AuthorMark[]): AuthorMark[] {
   const way = ancestry(branches, current);

@@ -23,6 +23,8 @@ export interface Annotations {
   isComplete?: boolean;
   /** Texts that the user wrote for steps that this run does not have. The figure leaves them out. */
   unplaced?: string[];
+  /** Steps whose generated caption the user has rewritten, moved or removed, and for which this version of the run generates none. */
+  removed?: number[];
 }
 
 /** Compares captions by their position in the run. */
