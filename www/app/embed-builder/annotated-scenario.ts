@@ -2,14 +2,15 @@
 
 import type { Words } from '../../src/analysis/index.js';
 import { encodeLink } from '../../src/engine/formats/link.js';
-import { can } from '../../src/engine/run.js';
-import type { Cluster, Scenario, ScriptStep } from '../../src/engine.js';
+import { can, type Run } from '../../src/engine/run.js';
+import { Cluster, type Scenario, type ScriptStep } from '../../src/engine.js';
 import { type Annotations, byPosition, type Caption } from '../../src/publish/captions/annotations.js';
 import { titled } from '../../src/sandbox/lab/author/draft.js';
 import { linkTo } from '../../src/sandbox/lab/author/dry-run.js';
 import { write } from '../../src/sandbox/lab/author/script-writer.js';
-import { type StepCaption, withCaptionsLink } from '../../src/scenario/presentation/display.js';
+import { displayOf, type StepCaption, withDisplay, withFigureLink } from '../../src/scenario/presentation/display.js';
 import { recordedError } from '../../src/scenario/recorded/reasons.js';
+import { RecordedRun } from '../../src/scenario/recorded/recorded-run.js';
 import { openSource, type Source } from '../../src/store/sources/source.js';
 import { captionMoments } from '../../src/store/story/story.js';
 import { shownRecording } from './run-link.js';
@@ -42,9 +43,10 @@ export async function withRun<T>(
   until: number | undefined,
   use: (run: Cluster) => T | Promise<T>,
 ): Promise<T> {
-  const run = await openSource(source);
+  const run = await openCluster(source);
   try {
-    if (!can(run, 'cluster')) throw recordedError('onlyRaftRecorded', {});
+    // A link may have been made before its script had played that far.
+    if (until !== undefined && until > run.frame().header.headStep) captionMoments(run);
     const { step, headStep } = run.frame().header;
     if (until !== undefined && until !== step) run.seek(Math.min(until, headStep));
     if (until !== undefined && until < headStep) run.fork();
@@ -52,6 +54,18 @@ export async function withRun<T>(
   } finally {
     run.dispose();
   }
+}
+
+/** A run that was recorded for a figure also holds the engine's recording. */
+export const recordingInside = (run: Run): string | undefined => (run instanceof RecordedRun ? run.saved() : undefined);
+
+async function openCluster(source: Source): Promise<Cluster> {
+  const run = await openSource(source);
+  if (can(run, 'cluster')) return run;
+  const recording = recordingInside(run);
+  run.dispose();
+  if (recording === undefined) throw recordedError('onlyRaftRecorded', {});
+  return withDisplay(await Cluster.load(recording), displayOf(run));
 }
 
 export async function annotatedScenario(run: Cluster, annotations: Annotations): Promise<AnnotatedScenario> {
@@ -100,7 +114,11 @@ async function annotatedRecording(
   const own = isComplete ? [] : scripted.map(({ step, timeMs, text }) => ({ step, timeMs, text }));
   const bare = withTitle({ ...scenario, script: withReplacedCaptions(scenario.script ?? [], [], new Set()) }, title);
   const link = await encodeLink(JSON.stringify({ ...recording, scenario: bare, step: 0 }));
-  return { link: withCaptionsLink(link, [...own, ...typed].sort(byPosition)), title: title.trim(), addedCaptions: [] };
+  return {
+    link: withFigureLink(link, { captions: [...own, ...typed].sort(byPosition) }),
+    title: title.trim(),
+    addedCaptions: [],
+  };
 }
 
 const withTitle = (scenario: Scenario, title: string): Scenario =>

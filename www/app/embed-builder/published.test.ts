@@ -4,16 +4,23 @@ import { expect, test, vi } from 'vitest';
 import { Random } from '../../../course/challenges/exercises/random.js';
 import { decodeLink } from '../../src/engine/formats/link.js';
 import { Cluster, STATUS } from '../../src/engine.js';
+import { readFigure, recordFigure } from '../../src/publish/record-figure.js';
+import { displayOf, withDisplayLink } from '../../src/scenario/presentation/display.js';
+import { endOf } from '../../src/scenario/presentation/story.js';
+import { unzipped } from '../../src/scenario/recorded/figure-file.js';
 import { COMMANDS } from '../../src/store/commands/handlers.js';
 import { addressOf as sandboxLink } from '../../src/store/sharing/addresses.js';
 import { embeddedLink, embedHtml, postUrl } from '../../src/store/sharing/embedding.js';
 import type { Store } from '../../src/store/store.js';
-import { captionMoments } from '../../src/store/story/story.js';
+import { captionMoments, runAhead } from '../../src/store/story/story.js';
 import { openCluster } from '../../testing/open-cluster.js';
 import { openSandbox, play, reload, runOf, stepOf } from '../../testing/sandbox-store.js';
 import { seedsUpTo, sized } from '../../testing/sized.js';
-import { addressOf, type Choices, choicesFor, figureOf, withCaptions } from './choices.js';
+import { withRun } from './annotated-scenario.js';
+import { addressOf, type BuiltFigure, type Choices, choicesFor, figureOf, withCaptions } from './choices.js';
+import { addressIn, sourceTags } from './html-file/format.js';
 import { publish } from './published.js';
+import { recordingOf } from './recording.js';
 import { FORMATS, snippet } from './snippets.js';
 
 const HOME = new URL('https://example.org/raft/');
@@ -21,14 +28,25 @@ const MOVES = 30;
 const ALL_EVENTS = { kinds: ['acted' as const], limit: 1_000 };
 const VALUE = /secret\d+x/g;
 const LINK = /#v1:[\w-]+/g;
+const RECORDED = /data:application\/gzip;base64,[\w+/=]+/g;
 
 vi.stubGlobal('location', HOME);
 
+/** The file that any `src` names. */
+const hosted = vi.hoisted(() => ({ text: '' }));
+vi.mock('../../src/store/sources/download.js', () => ({ download: async () => hosted.text }));
+
+const at = (hash: string): Choices => choicesFor({ search: '', hash });
+const asText = (script: string): string => `#${new URLSearchParams({ script })}`;
+
 const valuesIn = (text: string): string[] => [...new Set(text.match(VALUE))].sort();
 
-/** The values in a text and in each link that it has. */
+/** The values in a text, and in each link and recorded run that it has. */
 async function decode(text: string): Promise<string[]> {
-  const recordings = await Promise.all((text.match(LINK) ?? []).map((link) => decodeLink(link)));
+  const recordings = await Promise.all([
+    ...(text.replaceAll('%23v1%3A', '#v1:').match(LINK) ?? []).map((link) => decodeLink(link)),
+    ...(text.match(RECORDED) ?? []).map(async (url) => unzipped(await fetch(url))),
+  ]);
   return valuesIn([text, ...recordings].join());
 }
 
@@ -128,11 +146,35 @@ const CHOICES = (Object.keys(WEIGHTS) as (keyof typeof WEIGHTS)[]).flatMap((name
   Array.from({ length: WEIGHTS[name] }, () => name),
 );
 
+const build = async (choices: Choices): Promise<BuiltFigure> =>
+  (await figureOf(choices, '')) ?? expect.unreachable('There is no figure.');
+
+/** Opens an address as the Embed page does. */
+async function open(hash: string): Promise<Choices> {
+  const choices = at(hash);
+  return choices.annotations.isPending ? (await withCaptions(choices, 'en')).choices : choices;
+}
+
+/** The values that a figure writes before its end, as the element plays it. */
+function playedBy({ attributes, script }: BuiltFigure): Promise<string[]> {
+  const { source, figure } = readFigure({ ...attributes, source: script });
+  return withRun(source, undefined, (run) => {
+    const story = runAhead(run, figure);
+    return writtenUntil(run, story ? endOf(story).step : run.frame().header.headStep);
+  });
+}
+
+/** The published figure plays the `expected` values, as the preview does, and nothing that is published has another. */
+async function checkPublished(name: string, choices: Choices, expected: string[]): Promise<void> {
+  const built = await build(choices);
+  const { figure, address } = await publish(choices, built, '');
+  expect(await decode((await publishedTexts(choices)).join(' ')), name).toEqual(expected);
+  for (const one of [built, figure, await build(at(address))]) expect(await playedBy(one), name).toEqual(expected);
+}
+
 /** Everything that the Embed page hands out: each kind of code, and the figure and the address in an HTML file. */
 async function publishedTexts(choices: Choices): Promise<string[]> {
-  const built = await figureOf(choices, '');
-  if (!built) throw new Error('There is no figure.');
-  const { figure, address } = await publish(choices, built, '');
+  const { figure, address } = await publish(choices, await build(choices), '');
   const embedding = {
     figure,
     site: HOME.href,
@@ -140,7 +182,7 @@ async function publishedTexts(choices: Choices): Promise<string[]> {
     alt: '',
     linkText: '',
     poster: null,
-    recorded: null,
+    recorded: await recordingOf(figure),
     height: 400,
   };
   return [address, JSON.stringify(figure), ...FORMATS.map((format) => snippet(format, embedding))];
@@ -200,6 +242,97 @@ test.each(seedsUpTo(sized({ ci: 8, full: 60 })))(
     user.store.dispose();
   },
 );
+
+/** Makes a second branch with a write, then some random moves, and leaves the run in the middle of a branch. */
+async function branchedRun(seed: number, random: Random): Promise<User> {
+  const user = new User(await openSandbox(seed), random);
+  for (const move of ['write', 'play', 'rewind', 'write', 'play'] as const) user[move]();
+  for (let move = 1; move <= MOVES / 3; move++) await user[random.pick(CHOICES)]();
+  for (const move of ['write', 'play', 'write', 'play', 'rewind'] as const) user[move]();
+  return user;
+}
+
+test.each(seedsUpTo(sized({ ci: 2, full: 30 })))(
+  'seed %i: whatever its source, a figure holds only the values that it plays',
+  async (seed) => {
+    const random = new Random(seed);
+    const { store, menu } = await branchedRun(seed, random);
+    const run = runOf(store);
+    const { step, headStep, endTimeMs } = run.frame().header;
+    const [shown, whole] = [writtenUntil(run, step), writtenUntil(run, headStep)];
+    expect(shown).not.toEqual(whole);
+    expect(whole).not.toEqual(valuesIn(menu.flatMap(({ values }) => values).join()));
+
+    const [link, recording] = [await run.link(), run.save()];
+    // An earlier release kept all branches in a recorded run.
+    const recorded = JSON.parse(await recordFigure({ source: recording }));
+    recorded.figure.recording = { ...JSON.parse(recording), scenario: undefined };
+    const dropped = (address: string) => addressIn(new Blob([sourceTags(address)]));
+    hosted.text = recording;
+
+    const untilShown = {
+      run: new URL(await postUrl(run, HOME)).hash,
+      link,
+      'file of a run': await dropped(`${link}&show=ring+caption&until=${step}`),
+    };
+    const untilHead = {
+      'link with options': `${link}&show=ring+caption`,
+      'link with a title': `${link}&title=Mine`,
+      'link as text': asText(link),
+      'recording as text': asText(recording),
+      'recorded run as text': asText(JSON.stringify(recorded)),
+      'recording at an address': '#src=run.json',
+      'file of a text': await dropped(asText(link)),
+    };
+    for (const [name, hash] of Object.entries(untilShown)) await checkPublished(name, await open(hash), shown);
+    // Halfway between two instants, so that a script's delays of a microsecond do not matter.
+    const times = [
+      ...new Set(
+        run
+          .at(headStep)
+          .lastEvents(ALL_EVENTS)
+          .map(({ timeMs }) => timeMs),
+      ),
+    ];
+    const endMs = Math.min(Math.floor(random.pick(times)) + 0.5, endTimeMs);
+    for (const [name, hash] of Object.entries(untilHead)) {
+      await checkPublished(name, await open(hash), whole);
+      await checkPublished(
+        `${name} and an end`,
+        await open(`${hash}&end=${endMs}ms`),
+        writtenUntil(run, run.stepAt(endMs)),
+      );
+    }
+    const typed = `servers 3\nelect S1\n${whole.map((value) => `write x = ${value}\n`).join('')}> Done.`;
+    await checkPublished('text', at(asText(typed)), whole);
+    store.dispose();
+  },
+);
+
+const TWO_WRITES = 'servers A B C\nelect A\nappend secret1x\n> One.\nappend secret2x\nnote A secret3x\n> Two.';
+
+test('a link to a text that has not played is cut at the figure’s end, with its labels and notes', async () => {
+  using run = await openCluster({ script: TWO_WRITES });
+  const link = withDisplayLink(await run.link(), displayOf(run));
+  for (const hash of [link, asText(link)]) {
+    const choices = await open(hash);
+    expect(await playedBy(await build(choices))).toEqual(['secret1x', 'secret2x']);
+    await checkPublished(hash, await open(`${hash}&end=1`), ['secret1x']);
+  }
+  const pasted = at(`${asText(link)}&end=1`);
+  const { script } = (await publish(pasted, await build(pasted), '')).figure;
+  expect(await withRun({ script }, undefined, displayOf)).toMatchObject({
+    names: ['A', 'B', 'C'],
+    labels: ['secret1x'],
+  });
+});
+
+test('a link to a built-in lesson keeps its captions, whatever the figure’s end', async () => {
+  using run = await openCluster({ scenario: 'figure-8' });
+  const choices = at(`${asText(await run.link())}&end=2`);
+  const figure = await build(choices);
+  expect((await publish(choices, figure, '')).figure).toEqual(figure);
+});
 
 test('the labels and notes of a text’s later lines are not published', async () => {
   using run = await openCluster({

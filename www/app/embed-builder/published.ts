@@ -1,15 +1,22 @@
 // What leaves the Embed page: the figure in its code and its file, and the address with which that file is edited again.
 //
-// The page's own address keeps the whole post, so that its author can move the figure's end. Of a run, what is published holds
-// only the branch that is shown, up to that end. A text is published as it was typed.
+// The page's own address keeps the whole post, so that its author can move the figure's end. What is published holds only the
+// branch that is shown, up to that end, however the page was given that run. A scenario is published as it was typed.
 
+import { MAX_HASH } from '../../src/engine/formats/link.js';
+import { can } from '../../src/engine/run.js';
 import type { Cluster } from '../../src/engine.js';
 import type { Caption } from '../../src/publish/captions/annotations.js';
-import { type Position, timeIn } from '../../src/scenario/presentation/story.js';
+import { type Display, displayOf, withFigureLink } from '../../src/scenario/presentation/display.js';
+import { hasReached, type Position, timeIn } from '../../src/scenario/presentation/story.js';
+import { hasActions } from '../../src/store/author-marks.js';
+import { linkToRun } from '../../src/store/sharing/link-text.js';
+import { lessonFor } from '../../src/store/sources/lessons.js';
+import { isTextFormInPlace, openSource, type Source } from '../../src/store/sources/source.js';
 import { captionMoments, resolveMoment } from '../../src/store/story/story.js';
-import { stepInRun, withRun } from './annotated-scenario.js';
+import { recordingInside, stepInRun, withRun } from './annotated-scenario.js';
 import { addressOf, type BuiltFigure, type Choices, figureOf, sourceOf } from './choices.js';
-import { linkUntilNow } from './run-link.js';
+import { linkUntilNow, shownRecording } from './run-link.js';
 
 export interface Published {
   figure: BuiltFigure;
@@ -23,32 +30,85 @@ interface Cut extends Position {
   laterTexts: string[];
 }
 
+/** Choices without what their figure does not play. */
+interface Played {
+  choices: Choices;
+  /** The figure of the original choices holds more, so it must be built again. */
+  changesFigure: boolean;
+}
+
 /** `figure` is that of the choices. */
-export async function publish(choices: Choices, figure: BuiltFigure, example: string): Promise<Published> {
+export async function publish(whole: Choices, figure: BuiltFigure, example: string): Promise<Published> {
+  const played = whole.source === 'text' ? await playedText(whole, figure) : await playedRun(whole, figure);
+  const { choices = whole, changesFigure = false } = played ?? {};
+  return {
+    figure: (changesFigure && (await figureOf(choices, example))) || figure,
+    // Only the Sandbox uses these two. The display data has the labels and notes of the whole run, also from after the figure's end.
+    address: addressOf({ ...choices, runId: undefined, display: undefined }, example) ?? '',
+  };
+}
+
+/** `null`: the choices name no run that could hold more. */
+async function playedRun(choices: Choices, figure: BuiltFigure): Promise<Played | null> {
   const { source, run, annotations } = choices;
-  // Only the Sandbox uses these two. The display data has the labels and notes of the whole run, also from after the figure's end.
-  const addressFor = (one: Choices) => addressOf({ ...one, runId: undefined, display: undefined }, example) ?? '';
-  if (source !== 'run' || !run?.src?.startsWith('#')) return { figure, address: addressFor(choices) };
+  if (source !== 'run' || run?.src === undefined) return null;
   const { src } = run;
-  const cut = await findCut(figure);
+  const isLink = src.startsWith('#');
+  if (!isLink && !figure.link && !(await isRecording({ src }))) return null;
+  const end = await findCut(figure);
   return withRun(sourceOf(run), annotations.until, async (cluster) => {
-    const isCut = cut !== null && cut.step < cluster.frame().header.headStep;
-    if (isCut) moveTo(cluster, cut);
-    const until = isCut ? cut.step : annotations.until;
-    const captions = annotations.captions.filter((one) => !isCut || isShown(one, cut, cluster));
-    const published: Choices = {
-      ...choices,
-      run: { ...run, src: await linkUntilNow(cluster, until, src) },
-      annotations: { ...annotations, captions, unplaced: [], ...(until !== undefined && { until }) },
+    const cut = moveToCut(cluster, end, annotations.until);
+    const until = cut ? cut.step : annotations.until;
+    const captions = annotations.captions.filter((one) => !cut || isShown(one, cut, cluster));
+    const link = await linkUntilNow(cluster, until, src);
+    // A run that is too long for a link stays in its file.
+    const shown = isLink || link.length <= MAX_HASH ? link : src;
+    return {
+      choices: {
+        ...choices,
+        run: { ...run, src: shown },
+        annotations: { ...annotations, captions, unplaced: [], ...(until !== undefined && { until }) },
+      },
+      changesFigure: cut !== null || (!isLink && shown !== src),
     };
-    return { figure: (isCut && (await figureOf(published, example))) || figure, address: addressFor(published) };
   });
 }
 
-/** In the steps of the user's run. `null`: the figure names no end. */
+/** A text may be a link, a recording or a recorded run. `null`: it is none of them, or it holds nothing more. */
+async function playedText(choices: Choices, figure: BuiltFigure): Promise<Played | null> {
+  const { script = '' } = figure;
+  const isLink = script.trim().startsWith('#');
+  if (isTextFormInPlace(script) || !(isLink || (await isRecording({ script })))) return null;
+  const end = await findCut(figure);
+  return withRun({ script }, undefined, async (cluster) => {
+    const opening = cluster.frame().header.step;
+    const cut = moveToCut(cluster, end, undefined);
+    if (!cut && cluster.branches().length === 1) return null;
+    const shown = shownRecording(cluster, cut?.step);
+    const recording = JSON.stringify({ ...shown, step: Math.min(opening, shown.step) });
+    const display = shownDisplay(cluster, recording, cut);
+    // Only a link has display data.
+    const staysJson = !isLink && Object.keys(displayOf(cluster)).length === 0;
+    const text = staysJson ? recording : withFigureLink(await linkToRun(recording), display);
+    return { choices: { ...choices, text }, changesFigure: true };
+  });
+}
+
+/** Whether a text or a file has the steps of a run, and not only a scenario. */
+async function isRecording(source: Source): Promise<boolean> {
+  const run = await openSource(source);
+  const hasSteps = can(run, 'cluster')
+    ? run.branches().some(({ headStep }) => headStep > 0)
+    : recordingInside(run) !== undefined;
+  run.dispose();
+  return hasSteps;
+}
+
+/** In the steps of the user's run. `null`: the figure names no end, or it plays a built-in lesson unchanged. */
 async function findCut({ attributes: { end, src }, script, addedCaptions }: BuiltFigure): Promise<Cut | null> {
   if (end === undefined) return null;
   return withRun({ script, src }, undefined, (shown) => {
+    if (lessonFor(shown) && !hasActions(shown)) return null;
     const moments = captionMoments(shown);
     const { step, timeMs } = resolveMoment(shown, end, moments);
     const isLater = (one: (typeof moments)[number]) =>
@@ -58,13 +118,31 @@ async function findCut({ attributes: { end, src }, script, addedCaptions }: Buil
   });
 }
 
-/** Goes to a step, and on to a time unless the next step comes first. */
-function moveTo(cluster: Cluster, { step, timeMs }: Position): void {
-  cluster.seek(step);
-  if (timeMs < cluster.frame().header.nextTimeMs) cluster.advanceTo(timeMs);
+/** Goes to the cut and returns it, if the run goes on after it. */
+function moveToCut(cluster: Cluster, cut: Cut | null, until: number | undefined): Cut | null {
+  if (!cut) return null;
+  const { step } = cluster.frame().header;
+  // Unless the run ends at a later step than its first, the figure also plays the rest of its script.
+  if (!until) captionMoments(cluster);
+  const goesOn = cut.step < cluster.frame().header.headStep;
+  cluster.seek(goesOn ? cut.step : step);
+  if (goesOn && cut.timeMs < cluster.frame().header.nextTimeMs) cluster.advanceTo(cut.timeMs);
+  return goesOn ? cut : null;
 }
 
 function isShown(caption: Caption, cut: Cut, cluster: Cluster): boolean {
   const step = caption.step ?? cluster.stepAt(caption.timeMs);
   return step < cut.step || (step === cut.step && !cut.laterTexts.includes(caption.text.trim()));
+}
+
+/** The display data without the labels, notes and captions that `recording` does not reach. Moves the run. */
+function shownDisplay(cluster: Cluster, recording: string, cut: Cut | null): Display {
+  const { labels = [], highlights = [], captions = [], ...display } = displayOf(cluster);
+  const count = captionMoments(cluster).filter((one) => !cut || hasReached(cut, one)).length;
+  return {
+    ...display,
+    labels: labels.filter((label) => recording.includes(JSON.stringify(label))),
+    highlights: highlights.slice(0, count),
+    captions: captions.slice(0, count),
+  };
 }

@@ -170,8 +170,8 @@ test('by default the figure and its poster rest on a telling moment, also with a
   expect(decodeURIComponent(/<img src="([^"]*)"/.exec(text)?.[1] ?? '')).toContain('Crashed.');
 });
 
-/** Opens the builder with a run of two seconds, in which S1 crashes after one. */
-async function withRun(options = '') {
+/** Opens the builder with a run of two seconds, in which S1 crashes after one. By default, it has no captions. */
+async function withRun(options = '&show=ring+logs+caption') {
   const sandbox = await site.visit('#servers=3&seed=5', { reducedMotion: 'reduce' });
   const link = await (await ready(sandbox.page)).evaluate(({ cluster }: RaftPlayground) => {
     cluster?.advance(1000);

@@ -13,6 +13,7 @@ import { recordedError } from '../scenario/recorded/reasons.js';
 import { type RecordOptions, record } from '../scenario/recorded/record.js';
 import { optionsIn, optionsInFile } from '../scenario/text-form/options.js';
 import { type Attributes, figureOf } from '../shell/markup.js';
+import { shownBranch } from '../store/sharing/shown-branch.js';
 import { onlyTextForm } from '../store/sources/file-text.js';
 import { openSource, type Source } from '../store/sources/source.js';
 import { runAhead } from '../store/story/story.js';
@@ -81,7 +82,7 @@ async function recordRun(
     const moments = runAhead(run, figure)?.moments ?? [];
     if (run.frame().header.headStep > maxSteps)
       throw recordedError('recordedRunTooLarge', { characters: MAX_LENGTH, steps: maxSteps });
-    const { scenario: _, ...recording } = JSON.parse(run.save());
+    const { scenario: _, ...recording } = JSON.parse(run.transcript.text([shownBranch(run)]));
     const key = sourceKey({ ...source, text: source.text ?? source.script ?? source.src });
     const data: FigureData = { source: key, recording: { ...recording, step }, ...(withoutRule && { withoutRule }) };
     const display = displayOf(run);

@@ -81,15 +81,12 @@ function isCaptionInOrder(caption: StepCaption | null, at: number, all: readonly
  * may change, so it gets no captions at steps.
  */
 export function withDisplayLink(hash: string, { captions: _, ...display }: Display): string {
-  return withParameter(hash, readDisplay(display));
+  return withFigureLink(hash, display);
 }
 
-/** The link of a figure whose recording has these captions. */
-export const withCaptionsLink = (hash: string, captions: readonly StepCaption[]): string =>
-  withParameter(hash, readDisplay({ captions }));
-
-function withParameter(hash: string, display: Display): string {
-  const json = JSON.stringify(display);
+/** The link of a figure, whose recording may also have captions at its steps. */
+export function withFigureLink(hash: string, display: Display): string {
+  const json = JSON.stringify(readDisplay(display));
   return json === '{}' ? hash : `${hash}&${new URLSearchParams({ display: json })}`;
 }
 
