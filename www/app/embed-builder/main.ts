@@ -71,7 +71,8 @@ const recent = new RecentList({
   saveFile,
   onChange: draw,
 });
-let choices = choicesFor(location);
+const lastPost = location.search + location.hash === '' ? work.lastPost() : undefined;
+let choices = choicesFor(lastPost ? { search: '', hash: lastPost } : location);
 const namesWork = choices.text !== null || choices.source === 'run';
 choices.text = work.textAt(choices.text);
 work.open(choices);
@@ -180,7 +181,7 @@ function writeAddress(): void {
   const address = addressOf(choices, firstExample());
   isAddressTooLong = address !== null && address.length > MAX_ADDRESS;
   if (address && !isAddressTooLong) history.replaceState(null, '', address);
-  work.saveDrafts();
+  work.saveDrafts(choices);
 }
 
 function showPreview(options: Omit<ShowOptions, 'language'> = {}): void {

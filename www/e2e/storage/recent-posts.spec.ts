@@ -98,11 +98,8 @@ describe.for([
   { kind: 'text', make: withText, expectShown: expectText },
   { kind: 'post', make: withPost, expectShown: expectPost },
 ])('a $kind', ({ kind, make, expectShown }) => {
-  /** The bare address shows this tab's text, and offers its post. */
-  async function returnByBar(page: Page): Promise<void> {
-    await follow(page, 'Embed', /embed-builder/);
-    if (kind === 'post') await offer(page).click();
-  }
+  /** The bare address shows this tab's last work. */
+  const returnByBar = (page: Page) => follow(page, 'Embed', /embed-builder/);
 
   const ways: Record<string, (page: Page) => Promise<unknown>> = {
     'a reload': (page) => page.reload(),
@@ -158,6 +155,21 @@ describe.for([
   });
 });
 
+test('of a text and a post, the top bar returns to the one that was shown last', async () => {
+  const page = await withText();
+  await page.goto(site.url + SANDBOX);
+  await crashAndPost(page, 1);
+  await title(page).fill(MINE);
+  await captions(page).first().fill('Calm.');
+  await follow(page, 'Docs', /docs/);
+  await follow(page, 'Embed', /embed-builder/);
+  await expectPost(page);
+  await page.getByRole('radio', { name: 'Text' }).check();
+  await follow(page, 'Docs', /docs/);
+  await follow(page, 'Embed', /embed-builder/);
+  await expectText(page);
+});
+
 test('Edit this run keeps the edits, also in a new tab', { tags: 'quick' }, async () => {
   await (await withPost()).close();
   const { page, problems } = await visit();
@@ -203,6 +215,9 @@ test("a file lacks the run's id, opens beside the work, and its run can be edite
   await crashAndPost(page, 2);
   await expectPost(page);
   await expect(titles(page)).resolves.toEqual([MINE, 'Later']);
+  await title(page).fill('Later');
+  await button(page, 'Recent').click();
+  await expect.poll(() => list(page).locator('li small').first().textContent()).toContain('“S2 crashes.');
 });
 
 test('examples and untouched runs are not stored, and replace no text', async () => {

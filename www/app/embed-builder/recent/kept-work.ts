@@ -4,7 +4,7 @@ import type { Restore } from '../../stored-list.js';
 import { addressOf, type Captioned, type Choices, choicesFor, defined, runIdIn } from '../choices.js';
 import { OpenItem, OpenText } from './open-item.js';
 import { type Item, recentWork } from './store.js';
-import { deleteDraft, draftOf, saveDraft } from './tab-drafts.js';
+import { deleteDraft, draftOf, isLastKind, saveDraft, saveLastKind } from './tab-drafts.js';
 
 export class KeptWork {
   readonly #text = new OpenText();
@@ -17,6 +17,12 @@ export class KeptWork {
 
   get hasFailed(): boolean {
     return this.#items.some(({ writer }) => writer.hasFailed);
+  }
+
+  /** The address of the post to which the bare address returns, if that was this tab's last work. */
+  lastPost(): string | undefined {
+    const draft = draftOf('post');
+    return draft?.isKept && isLastKind('post') ? draft.content : undefined;
   }
 
   /** The text to open with. The one in the address wins, unless this tab's draft was typed at this address. */
@@ -52,7 +58,7 @@ export class KeptWork {
     const post = postOf(choices);
     if (post !== null) this.#post.keep(post);
     if (source === 'text' && text !== null) this.#text.keep(text, defined(textOptions));
-    this.saveDrafts();
+    this.saveDrafts(choices);
   }
 
   /** Stores a run that has just been posted, in place of its earlier post. That stays too if some of its captions no longer fit. */
@@ -66,7 +72,9 @@ export class KeptWork {
     this.openPost(choices);
   }
 
-  saveDrafts(): void {
+  saveDrafts({ source }: Choices): void {
+    const shown = { text: this.#text, run: this.#post, scenario: null }[source];
+    if (shown?.content) saveLastKind(shown.kind);
     for (const { kind, content, isKept, writer } of this.#items)
       if (content !== null) saveDraft(kind, { content, address: location.href, isKept, isSaved: !writer.hasFailed });
   }

@@ -8,7 +8,7 @@ import { WorkList } from '../../work-list.js';
 import type { KeptWork } from './kept-work.js';
 import { type Item, recentWork } from './store.js';
 import { STRINGS } from './strings.js';
-import { summaryOf } from './summary.js';
+import { differenceOf, summaryOf } from './summary.js';
 
 export interface RecentListHost {
   work: KeptWork;
@@ -104,7 +104,12 @@ export class RecentList {
       </button>`;
     if (typeof row === 'string') return button(t.unreadable);
     const { title, detail } = summaryOf(row, t);
-    return button(title, `${detail} · ${describeAge(row.at, language)}`, this.#host.isShown(row));
+    const versions = recentWork.items.filter(
+      (one) => one.key !== row.key && one.kind === row.kind && summaryOf(one, t).title === title,
+    );
+    const difference = differenceOf(row, versions);
+    const details = [detail, describeAge(row.at, language), ...(difference ? [`“${difference}”`] : [])];
+    return button(title, details.join(' · '), this.#host.isShown(row));
   }
 
   readonly #onToggle = ({ newState }: ToggleEvent): void => {

@@ -3,7 +3,7 @@ import { examplesIn } from '../text/examples.js';
 import { type OpenItem, OpenText } from './open-item.js';
 import { MAX_LENGTH, recentWork } from './store.js';
 import { STRINGS } from './strings.js';
-import { summaryOf } from './summary.js';
+import { differenceOf, summaryOf } from './summary.js';
 
 const PREFIX = 'raft-playground-embed-recent ';
 const STORY = 'servers 3\nelect S2\n> My first story.';
@@ -183,4 +183,26 @@ test.for([
   ['post', '#v1:A', 'Untitled'],
 ] as const)('the %s %j is listed as %j', ([kind, content, title]) => {
   expect(summaryOf({ kind, content }, STRINGS.en).title).toBe(title);
+});
+
+const LONG = 'The leader sends the entry to each follower and then waits for';
+
+test.for([
+  [
+    'post',
+    ['#v1:A&caption=1ms+Calm.&caption=5ms+Boom.', '#v1:B&caption=1ms+Calm.&caption=5ms+Bang.'],
+    ['Boom.', 'Bang.'],
+  ],
+  ['post', ['#v1:A&caption=1ms+Calm.&run=one', '#v1:A&theme=dark&caption=1ms+Calm.&run=two'], ['', 'theme dark']],
+  [
+    'post',
+    ['#v1:A&caption=1ms+A.', '#v1:A&caption=1ms+A.&caption=2ms+B.', '#v1:A&caption=2ms+B.&caption=3ms+C.'],
+    ['A.', 'A.', 'C.'],
+  ],
+  ['text', [`elect S1\n> ${LONG} one.`, `elect S1\n> ${LONG} two.`], ['…then waits for one.', '…then waits for two.']],
+  ['text', ['elect S1'], ['']],
+] as const)('the versions of a %s, %j, differ in %j', ([kind, contents, expected]) => {
+  const versions = contents.map((content) => ({ kind, content }));
+  const others = (version: unknown) => versions.filter((one) => one !== version);
+  expect(versions.map((one) => differenceOf(one, others(one)))).toEqual(expected);
 });

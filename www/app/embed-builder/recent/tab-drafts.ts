@@ -4,6 +4,7 @@
 import type { Work } from './store.js';
 
 const KEYS = { text: 'raft-playground-embed-draft', post: 'raft-playground-embed-run' };
+const LAST_KEY = 'raft-playground-embed-last';
 const CONTENT_FIELDS = { text: 'text', post: 'hash' };
 
 export interface TabDraft {
@@ -29,6 +30,13 @@ export function draftOf(kind: Work['kind']): TabDraft | null {
 export function deleteDraft(kind: Work['kind']): void {
   write(KEYS[kind], null);
 }
+
+/** Notes which of the two drafts the page has shown last. */
+export function saveLastKind(kind: Work['kind']): void {
+  write(LAST_KEY, { kind });
+}
+
+export const isLastKind = (kind: Work['kind']): boolean => read(LAST_KEY).kind === kind;
 
 function read(key: string): Record<string, unknown> {
   try {
