@@ -54,8 +54,18 @@ test('Astro, with MDX and with plain Markdown', { tags: 'nightly' }, async () =>
 test('VitePress', { tags: 'nightly' }, async () => {
   const project = await Project.with(['vitepress@1.6.4'], 'vitepress');
   await addRecipe(project, '.vitepress/config.mjs', '.vitepress/theme/index.js');
+  const tabs = ['```raft [Figure]\nelect S1\n```', '```js [Code]\nconst stays = 1;\n```'];
+  await write(project, 'tabs.md', `::: code-group\n\n${tabs.join('\n\n')}\n\n:::\n`);
   await build(project, 'post.md', FRONT_MATTER + POST, 'vitepress');
-  await expectPostToWork(`${await serve(project.at('.vitepress/dist'))}post.html`);
+  const site = await serve(project.at('.vitepress/dist'));
+  await expectPostToWork(`${site}post.html`);
+
+  const { page } = await visit(`${site}tabs.html`);
+  const shown = () => Promise.all(['raft-playground', '.language-js'].map((one) => page.locator(one).isVisible()));
+  await page.locator('[part~="node"]').first().waitFor();
+  await expect.poll(shown).toEqual([true, false]);
+  await page.getByText('Code', { exact: true }).click();
+  await expect.poll(shown).toEqual([false, true]);
 });
 
 test('Eleventy', { tags: 'nightly' }, async () => {

@@ -1,8 +1,10 @@
-import { figureOfBlock, isRaft } from './publish/markdown/block.js';
+import { figureOfBlock, isRaft, titleIn } from './publish/markdown/block.js';
 import { markup } from './publish/markdown/markup.js';
+import { escapeMarkup } from './util/escape.js';
 
 /** The fields of a markdown-it token that the plugin reads. */
 interface Token {
+  type: string;
   info: string;
   content: string;
   map: [number, number] | null;
@@ -40,6 +42,18 @@ export default function markdownItRaft({ renderer: { rules } }: MarkdownIt): voi
     const text = token.content.replace(/\n$/, '');
     const attributes = figureOfBlock({ text, file, line: (token.map?.[0] ?? 0) + 1 });
     // Where the HTML becomes a Vue template, `v-pre` keeps Vue from looking for a component and from reading the text.
-    return `${markup({ 'v-pre': '', ...attributes }, text)}\n`;
+    const figure = titled(markup({ 'v-pre': '', ...attributes }, text), titleIn(token.info));
+    return `${isInCodeGroup(tokens, index) ? asTab(figure, token.info) : figure}\n`;
   };
 }
+
+const titled = (figure: string, title: string | undefined): string =>
+  title ? `<figure v-pre>\n<figcaption>${escapeMarkup(title, '{}')}</figcaption>\n${figure}\n</figure>` : figure;
+
+const isInCodeGroup = (tokens: Token[], index: number): boolean =>
+  tokens.findLast(({ type }, at) => at < index && type.startsWith('container_code-group_'))?.type.endsWith('_open') ??
+  false;
+
+/** VitePress shows the one box of a code group that has the class `active`. It appends that word to the first block's info string. */
+const asTab = (figure: string, info: string): string =>
+  `<div class="vp-block${info.endsWith(' active') ? ' active' : ''}">\n${figure}\n</div>`;

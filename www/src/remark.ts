@@ -1,9 +1,10 @@
-import { figureOfBlock, isRaft } from './publish/markdown/block.js';
+import { figureOfBlock, isRaft, titleIn } from './publish/markdown/block.js';
 
 /** The fields of an mdast node that the plugin reads. */
 interface Node {
   type: string;
   lang?: string | null | undefined;
+  meta?: string | null | undefined;
   value?: unknown;
   position?: { start: { line: number } } | undefined;
   children?: Node[] | undefined;
@@ -25,9 +26,17 @@ export default function remarkRaft(): (tree: Node, file: File) => void {
 
 function replaceBlocks({ children = [] }: Node, file: File): void {
   for (const [index, node] of children.entries()) {
-    if (node.type === 'code' && isRaft(node.lang ?? '')) children[index] = figureNode(node, file);
+    if (node.type === 'code' && isRaft(node.lang ?? '')) children[index] = titled(figureNode(node, file), node);
     else replaceBlocks(node, file);
   }
+}
+
+/** A generator shows a block's title above its code, so the figure keeps it. */
+function titled(figure: Node, { meta, position }: Node) {
+  const title = titleIn(meta ?? '');
+  if (!title) return figure;
+  const caption = { type: 'paragraph', data: { hName: 'figcaption' }, children: [{ type: 'text', value: title }] };
+  return { type: 'blockquote', position, data: { hName: 'figure' }, children: [caption, figure] };
 }
 
 /** A standard container under another tag name. Raw HTML is not valid in MDX, and other plugins refuse unknown types. */

@@ -10,6 +10,8 @@ export const LINE_NUMBERS = '.ln,.lineno,.linenos,.gutter';
 /** The box that a generator draws around a block. */
 const BOX =
   'div.language-raft,div.highlight-raft,div.highlight,figure.highlight,div.sourceCode,div.expressive-code,div.code-toolbar';
+/** VitePress switches the tabs of a code group by their positions, so a figure goes inside its tab. */
+const TAB = '.vp-code-group>.blocks>*';
 /** Elements that are only layout. Any other element beside a block is the author's content. */
 const WRAPPER = 'div,span,nav,i,br,figure,figcaption,table,tbody,tr,td';
 /** Elements that end a line, with or without a newline. */
@@ -99,7 +101,7 @@ export function findBox<Node extends TreeNode<Node>>(tree: Tree<Node>, pre: Node
   let hasAccessories = false;
   for (let inner = box, outer = box.parentNode; outer; inner = outer, outer = outer.parentNode) {
     const isGenerated = tree.closest(outer, PRE) || (tree.matches(outer, WRAPPER) && tree.closest(outer, BOX));
-    if (!isGenerated) break;
+    if (!isGenerated || tree.matches(outer, TAB)) break;
     const others = [...(outer.childNodes ?? [])].filter((node) => node !== inner);
     if (!others.every((node) => hasNoContent(tree, node))) break;
     hasAccessories ||= others.some((node) => tree.matches(node, '*'));

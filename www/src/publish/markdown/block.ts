@@ -16,6 +16,12 @@ export interface Block {
 /** Whether an info string names the language. Generators allow options after it, as in `raft{2}`. */
 export const isRaft = (info: string): boolean => /^\s*raft(?:$|[\s{:[])/.test(info);
 
+/** The title among the options of an info string, as in `raft title="Failover"`. */
+export function titleIn(info: string): string | undefined {
+  const [, , quoted, word] = /(?:^|[\s{:])title=(?:(["'])(.*?)\1|([^\s"'}]+))/.exec(info) ?? [];
+  return quoted || word;
+}
+
 /** The attributes of the block's recorded figure. */
 export function figureOfBlock(block: Block): Attributes {
   const print = (message: string) => console.warn(inFile({ code: '', message }, block.file, fenceLine(block)).message);

@@ -1,0 +1,48 @@
+// What the Markdown plugins put around a figure. The tests of the installed package record real figures.
+
+import MarkdownIt from 'markdown-it';
+import { expect, test, vi } from 'vitest';
+import markdownItRaft from '../../markdown-it.js';
+import remarkRaft from '../../remark.js';
+
+// The thread runs a file of the built package.
+vi.mock('./thread.js', () => ({ recordInThread: (source: string) => ({ attributes: { source }, warnings: [] }) }));
+
+const markdown = new MarkdownIt().use(markdownItRaft);
+const fence = (info: string): string => `\`\`\`${info}\nelect S1\n\`\`\`\n`;
+const outline = (html: string): string =>
+  html.replace(/<raft-playground.*?<\/raft-playground>/gs, 'F').replaceAll('\n', '');
+
+test('each figure in a code group of VitePress has its own tab, and one after the group has none', () => {
+  const [first, second, after] = ['raft [One] active', 'raft [Two]', 'raft'].map((info) =>
+    markdown.parse(fence(info), {}),
+  );
+  const [open, close] = markdown.parse('Text', {}).filter(({ nesting }) => nesting !== 0);
+  const tokens = [
+    Object.assign(open ?? {}, { type: 'container_code-group_open' }),
+    ...(first ?? []),
+    ...(second ?? []),
+    Object.assign(close ?? {}, { type: 'container_code-group_close' }),
+    ...(after ?? []),
+  ] as ReturnType<typeof markdown.parse>;
+  expect(outline(markdown.renderer.render(tokens, {}, {}))).toBe(
+    '<p><div class="vp-block active">F</div><div class="vp-block">F</div></p>F',
+  );
+});
+
+test.for([
+  ['title="A <b> failover"', 'A <b> failover'],
+  ["{2} title='S1’s log' showLineNumbers", 'S1’s log'],
+  ['title=failover.raft', 'failover.raft'],
+])('both plugins keep the title in %s', ([meta, title = '']) => {
+  const html = outline(markdown.render(fence(`raft ${meta}`)));
+  expect(html).toMatch(/^<figure v-pre><figcaption>[^<]+<\/figcaption>F<\/figure>$/);
+  expect(markdown.utils.unescapeAll(html)).toContain(title);
+
+  const tree = { type: 'root', children: [{ type: 'code', lang: 'raft', meta, value: 'elect S1' }] };
+  remarkRaft()(tree, {});
+  const caption = { data: { hName: 'figcaption' }, children: [{ type: 'text', value: title }] };
+  expect(tree.children).toMatchObject([
+    { data: { hName: 'figure' }, children: [caption, { data: { hName: 'raft-playground' } }] },
+  ]);
+});
