@@ -147,3 +147,22 @@ test('the history says when a read was stale, and logs without a ring name the r
   await figure.locator('.check-status', { hasText: 'Not linearizable' }).waitFor();
   await expect.poll(() => figure.locator('.op.unplaced').count()).toBeGreaterThan(0);
 });
+
+test('a link moves the nearest figure of its name, whatever else has that id', async () => {
+  const block =
+    '<pre><code class="language-raft">id failover\nstart 1\nelect S1\n> One.\ncrash S1\n> Two.</code></pre>';
+  const link = '<p><a href="#failover:2">The crash</a></p>';
+  const posts = [`<h2 id="failover">Failover</h2>${link}${block}`, block + link].map(
+    (one) => `<article>${one}</article>`,
+  );
+  const { page } = await site.visit('host-page.html');
+  const body = ARTICLE.replace(/<main>.*/s, posts.join(''));
+  await page.route('**/posts.html', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto(`${site.url}posts.html`);
+  for (const at of [1, 2]) await ready(page, `article:nth-of-type(${at}) raft-playground`);
+  const captions = () => page.locator('[part="caption"]').allTextContents();
+  await page.getByRole('link', { name: 'The crash' }).last().click();
+  await expect.poll(captions).toEqual([expect.stringContaining('One.'), expect.stringContaining('Two.')]);
+  await page.getByRole('link', { name: 'The crash' }).first().click();
+  await expect.poll(captions).toEqual([expect.stringContaining('Two.'), expect.stringContaining('Two.')]);
+});

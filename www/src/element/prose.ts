@@ -18,8 +18,14 @@ interface Reference {
 const TAG = 'raft-playground';
 const MARKED = '[data-raft-moment],[data-raft-highlight]';
 
-const figureIn = (element: Element | null | undefined): Element | null | undefined =>
-  element?.matches(TAG) ? element : element?.querySelector(TAG);
+/** The figures that a link may mean. An id is not unique: a heading, or another post on the page, may have it too. */
+function figuresNamed(page: Document, id: string | undefined): Element[] {
+  if (!id || id === 'raft') return [...page.querySelectorAll(TAG)];
+  const named = `#${CSS.escape(id)}`;
+  return [...page.querySelectorAll(named)].flatMap((one) =>
+    one.matches(TAG) ? one : (one.querySelector(TAG + named) ?? one.querySelector(TAG) ?? []),
+  );
+}
 
 function visibleSibling(
   element: Element | null,
@@ -30,8 +36,9 @@ function visibleSibling(
 }
 
 /** The figure with the fewest blocks between it and `element`. Of two that are equally near, the following one wins. */
-function findNearestFigure(element: Element | null): Element | null | undefined {
-  if (!element) return null;
+function findNearest(figures: Element[], element: Element | null): Element | undefined {
+  if (!element || figures.length < 2) return figures[0];
+  const figureIn = (block: Element | null) => figures.find((one) => block?.contains(one));
   let after = visibleSibling(element, 'nextElementSibling');
   let before = visibleSibling(element, 'previousElementSibling');
   while (after || before) {
@@ -40,7 +47,7 @@ function findNearestFigure(element: Element | null): Element | null | undefined 
     after = visibleSibling(after, 'nextElementSibling');
     before = visibleSibling(before, 'previousElementSibling');
   }
-  return findNearestFigure(element.parentElement);
+  return findNearest(figures, element.parentElement);
 }
 
 /** The fragment of a link within the page. A router may have made its address absolute. */
@@ -60,8 +67,7 @@ function parseReference(target: EventTarget | null): Reference | undefined {
   const moment = raftMoment ?? words.find((word) => /^\d/.test(word));
   const targets = raftHighlight ?? words.filter((word) => word !== moment).join(' ');
   if (!moment && !targets) return;
-  const id = raftFigure ?? name;
-  const figure = id && id !== 'raft' ? figureIn(element.ownerDocument.getElementById(id)) : findNearestFigure(element);
+  const figure = findNearest(figuresNamed(element.ownerDocument, raftFigure ?? name), element);
   return figure ? { figure: figure as Figure, moment, targets } : undefined;
 }
 
