@@ -52,7 +52,8 @@ async function show(): Promise<void> {
 function updateColours(): void {
   const colours = element?.hasAttribute(FOLLOW_PAGE) ? pageColours : undefined;
   mirrorColours(main, colours);
-  if (colours) element?.removeAttribute('theme');
+  // The empty value is the default, and also overrides a line of the text.
+  if (colours) element?.setAttribute('theme', '');
 }
 
 /** Reports the height that the figure wants, and shrinks the figure while the frame is shorter than that. */

@@ -5,6 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { POLICY } from '../../../tools/scripts/site/policy.mjs';
 import { randomPage } from '../../testing/highlighters.js';
+import { drawn, ready } from '../support/element.js';
 import { useSite, type Visit } from '../support/harness.js';
 
 type Figure = HTMLElementTagNameMap['raft-playground'];
@@ -341,4 +342,40 @@ test('a figure comes back after a tool has morphed the page to its new HTML', as
   await expect.poll(() => seen(page)).toEqual(['elect S1', 'text: new']);
   await page.locator('[part~="node"]').first().waitFor();
   expect(problems).toEqual([]);
+});
+
+test.for([
+  'id first\nshow rows caption\nhide legend\nstart 1\nelect S1\nnote S1 It leads.\n> One.\ncrash S1\n> Two.',
+  'height 333\nallow crash\nelect S1\n> One.',
+  'controls full\nservers 3',
+])('an element is unchanged after a tool has morphed it to its HTML: %j', async (source) => {
+  const { page, problems } = await post(`<raft-playground source="${source}"></raft-playground>`);
+  const figure = await ready(page);
+  await figure.evaluate((node: Figure) => node.step(3));
+  const run = await figure.evaluateHandle((node: Figure) => node.cluster);
+  const state = async () => {
+    await drawn(page);
+    return figure.evaluate(
+      (node: Figure, before) => ({
+        attributes: Object.fromEntries([...node.attributes].map(({ name, value }) => [name, value])),
+        height: node.offsetHeight,
+        step: node.cluster?.frame().header.step,
+        hasSameRun: node.cluster === before,
+      }),
+      run,
+    );
+  };
+  const before = await state();
+  await figure.evaluate((node) => {
+    for (const name of node.getAttributeNames()) if (name !== 'source') node.removeAttribute(name);
+  });
+  await expect(state()).resolves.toEqual(before);
+  expect(problems).toEqual([]);
+});
+
+test('in a code group of VitePress, a figure stays in its tab', async () => {
+  const tab = (language: string) => `<div class="language-${language}"><pre><code>elect S1</code></pre></div>`;
+  const { page } = await post(`<div class="vp-code-group"><div class="blocks">${tab('raft')}${tab('js')}</div></div>`);
+  await page.locator('.blocks > :first-child raft-playground').waitFor();
+  await expect.poll(() => page.locator('.blocks > *').count()).toBe(2);
 });
