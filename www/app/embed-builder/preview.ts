@@ -216,7 +216,7 @@ export class Preview {
 
   /** The whole Sandbox has no poster of its own, so it gets that of the same run as a figure. */
   async #sandboxPoster({ attributes, ...figure }: Figure): Promise<string> {
-    const still = createFigure(withoutAutoplay({ ...figure, attributes: { ...attributes, controls: 'mini' } }));
+    const still = createFigure(withoutAutoplay({ ...figure, attributes: { ...attributes, controls: 'none' } }));
     try {
       await this.#open(still);
       return await still.poster();

@@ -74,7 +74,7 @@ function offerLogs(figure: RaftPlayground, button: HTMLElement): void {
 /** Without the engine, a timeline still plays the recorded run. It goes after Reset, and once a move has loaded the engine. */
 function offerTimeline(figure: RaftPlayground): void {
   const remove = () => figure.setAttribute('controls', FIGURE.controls);
-  figure.addEventListener('error', () => figure.setAttribute('controls', 'mini'));
+  figure.addEventListener('error', () => figure.removeAttribute('controls'));
   figure.addEventListener('step', () => figure.cluster && remove());
   figure.addEventListener('click', (event) => {
     if (event.composedPath().some((node) => node instanceof HTMLElement && node.dataset.move === 'reset')) remove();

@@ -159,12 +159,12 @@ test('after a failed download of the engine, Reset and a later success each remo
   const state = async () => [await figure.getAttribute('controls'), await figure.getByText('did not load').count()];
   const crash = () => figure.locator('[data-server="1"]').click();
   await crash();
-  await expect.poll(state).toEqual(['mini', 1]);
+  await expect.poll(state).toEqual([null, 1]);
   await figure.locator('[data-moment="3"]').waitFor();
   await figure.locator('[data-move="reset"]').click();
   await expect.poll(state).toEqual(['none', 0]);
   await crash();
-  await expect.poll(state).toEqual(['mini', 1]);
+  await expect.poll(state).toEqual([null, 1]);
   await page.unroute('**/*.wasm*');
   await crash();
   await expect.poll(state).toEqual(['none', 0]);
