@@ -1,7 +1,6 @@
 // The console's calls that users give an argument too many, with what they probably meant.
 
 import { refuseExtra, refuseSecondServer, refuseTwoEnds } from '../engine/extra-arguments.js';
-import { engineError } from '../engine/reasons.js';
 import type { RaftConsole } from './console.js';
 
 type Check = (call: string, given: unknown[]) => void;
@@ -13,19 +12,12 @@ const takes =
 
 const duration = takes(1, (server, ticks) => `raft.tickServer(${server}, ${ticks})`);
 
-/** `nextChange` may be a callback that gets any value, so only a choice of `stops` is a mistake. */
-const refuseStops: Check = (call, [options]) => {
-  if ('stops' in Object(options))
-    throw engineError('extraArgument', { call, position: 1, meant: `${call}()` }, { path: 'arguments[0]' });
-};
-
 const CHECKS = {
   pause: takes(0, (server) => `raft.cluster.pause(${server === '"leader"' ? 'raft.leader()' : server})`),
   heal: takes(0, (a, b = '…') => `raft.cluster.reconnect(${a}, ${b})`),
   tick: duration,
   run: duration,
   step: takes(1),
-  nextChange: refuseStops,
   deliver: refuseTwoEnds,
   drop: refuseTwoEnds,
   timeout: refuseSecondServer,
