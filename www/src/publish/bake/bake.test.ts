@@ -488,8 +488,10 @@ describe('the files of a page', () => {
 
 test('a page may nest hundreds of elements, and is refused past the limit', async () => {
   const nested = (depth: number) => `${HEAD}${'<div>'.repeat(depth)}${fence(TEXT)}`;
-  expect((await bake(nested(900))).plan.baked).toHaveLength(1);
-  await expect(bake(nested(10_000))).rejects.toThrow('more than 1000 elements, the nesting limit');
+  // With `html`, `body`, `pre` and `code`, this is the limit. The poster does not count, in a second run either.
+  const { html } = await bake(nested(996));
+  expect((await bake(html)).plan.baked).toHaveLength(1);
+  await expect(bake(nested(997))).rejects.toThrow('more than 1000 elements, the nesting limit');
 });
 
 describe('encodings', () => {

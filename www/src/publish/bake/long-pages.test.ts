@@ -3,7 +3,7 @@
 import { type AnyNode, hasChildren, isText } from 'domhandler';
 import { expect, test } from 'vitest';
 import { HIGHLIGHTERS } from '../../../testing/highlighters.js';
-import { planPage } from './index.js';
+import { localAddresses, planPage } from './index.js';
 import { findFigures } from './page/find.js';
 import { parseHtml } from './page/html.js';
 import { refuseHugeBlocks } from './page/huge-blocks.js';
@@ -78,3 +78,21 @@ test('a listing, JSON and a block that is opted out may be huge', { tags: 'full'
   for (const html of [fence(long, 'js'), fence(`{ "title": "${long}" }`), `<div data-no-bake>${fence(long)}</div>`])
     expect(() => refuseHugeBlocks(html + fence('heal'))).not.toThrow();
 });
+
+const LARGE_PAGES = [
+  ['16 MiB', () => `<p>${'word '.repeat(3_400_000)}`],
+  ['200000 elements', () => '<p>a'.repeat(200_001)],
+] as const;
+
+test.for(LARGE_PAGES)(
+  'a page of more than %s is refused if it has a block, and else skipped',
+  async ([limit, body]) => {
+    await expect(planPage('index.html', Buffer.from(fence('heal') + body()), SITE)).rejects.toThrow(
+      `more than ${limit}`,
+    );
+    const script = '<script src="http://localhost:4173/raft-playground.js"></script>';
+    const page = Buffer.from(`<body class="post tag-raft">${script}${fence('elect S1', 'text')}${body()}`);
+    expect(await planPage('index.html', page, SITE)).toBeUndefined();
+    expect(localAddresses(page)).toEqual([]);
+  },
+);

@@ -12,16 +12,25 @@ export const PRE_ELEMENTS = /<((?:marp-)?pre)\b.*?<\/(?:marp-)?pre>/gis;
 
 /** Selectors recurse, and the parser's time grows with the square of the depth. */
 const MAX_DEPTH = 1_000;
+/** The further levels that a poster may have, so that baking never takes a page past the limit. */
+const POSTER_DEPTH = 100;
 
 /** Throws as soon as elements are nested too deeply. */
 export function parseHtml(text: string, { locations = true } = {}): Document {
   let depth = 0;
+  let posters = 0;
+  const isPoster = (node: ParentNode) => isTag(node) && node.attribs.class?.split(' ').includes('raft-poster');
   const treeAdapter: typeof adapter = {
     ...adapter,
-    onItemPush() {
-      if (++depth > MAX_DEPTH) throw new Error(`this page nests more than ${MAX_DEPTH} elements, the nesting limit`);
+    onItemPush(node) {
+      if (isPoster(node)) posters++;
+      if (++depth > MAX_DEPTH + (posters > 0 ? POSTER_DEPTH : 0))
+        throw new Error(`this page nests more than ${MAX_DEPTH} elements, the nesting limit`);
     },
-    onItemPop: () => depth--,
+    onItemPop(node) {
+      depth--;
+      if (isPoster(node)) posters--;
+    },
   };
   return parse(text, { treeAdapter, sourceCodeLocationInfo: locations });
 }

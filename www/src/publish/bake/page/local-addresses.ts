@@ -2,6 +2,7 @@
 
 import type { Note } from '../site.js';
 import { all, locationOf, parseHtml } from './html.js';
+import { exceededPageLimit } from './page-limits.js';
 import { readPage } from './page-source.js';
 
 /** The match leaves out the options of `embed.html`, which can be long. */
@@ -9,9 +10,9 @@ const OUR_LOCAL_FILE =
   /https?:\/\/(localhost|127\.0\.0\.1|\[::1\])(:\d+)?\/([^\s"'<>?#]*\/)?(embed\.html(?=[?#])|embed-resize\.js|raft-playground\.(js|css))/;
 
 export function localAddresses(page: Uint8Array): Note[] {
-  const { text } = readPage(page);
-  if (!OUR_LOCAL_FILE.test(text)) return [];
-  return all(parseHtml(text), '[src],[href]').flatMap((tag) => {
+  const source = readPage(page);
+  if (!OUR_LOCAL_FILE.test(source.text) || exceededPageLimit(source)) return [];
+  return all(parseHtml(source.text), '[src],[href]').flatMap((tag) => {
     const found = OUR_LOCAL_FILE.exec(tag.attribs.src ?? tag.attribs.href ?? '');
     if (found?.index !== 0) return [];
     const message = `readers cannot load ${found[0]}, which is on your computer; write a raft block, or use "Download as one HTML file" on the Embed page`;

@@ -14,11 +14,13 @@ import { all, first, lineage, locationOf, matches, parseHtml } from './html.js';
 import { refuseHugeBlocks } from './huge-blocks.js';
 import { lostBlocks, mayHaveLostBlock } from './lost-language.js';
 import { lostLinks } from './lost-links.js';
+import { exceededPageLimit } from './page-limits.js';
 import { canSplice, type Edit, type PageSource, readPage } from './page-source.js';
 import { proseOf } from './prose.js';
 
 /** What every page with a block or an element has. */
-const MARK = /<raft-playground|(language|lang|highlight)-raft|(class|lang|language)\s*=\s*("[^"]*|'[^']*)?\braft\b/i;
+const MARK =
+  /(<raft-playground|(language|lang|highlight)-raft|(class|lang|language)\s*=\s*("([^"]*\s)?|'([^']*\s)?)?raft)(?![\w-])/i;
 const IMPORT_MAP = 'script[type~=importmap i]';
 
 /** It takes the place of a block, or of the start tag of an element. `html` follows the new start tag. */
@@ -54,7 +56,12 @@ export interface PagePlan {
 /** Undefined: nothing in the page resembles a figure, or it is a figure downloaded from the Embed page. `path` is relative to the site's root. */
 export async function planPage(path: string, bytes: Uint8Array, site: Site): Promise<PagePlan | undefined> {
   const source = readPage(bytes);
-  if (!MARK.test(source.text) && !mayHaveLostBlock(source.text)) return undefined;
+  const limit = exceededPageLimit(source);
+  if (!MARK.test(source.text) && (limit || !mayHaveLostBlock(source.text))) return undefined;
+  if (limit)
+    throw new Error(
+      `this page is left as it was, because it has ${limit}; split it, or move its figures to another page`,
+    );
   refuseHugeBlocks(source.text);
   const document = parseHtml(source.text);
   if (first(document, 'head>meta[name=raft-playground-file]')) return undefined;
