@@ -18,9 +18,10 @@ test('each Windows line end of a long file stays one line end', () => {
   expect(blocks).toMatchObject([{ fence: 20_001, text: 'heal' }]);
 });
 
-test('Markdown, JSON and ignored buttons do not count', async () => {
+test('Markdown and JSON do not count', async () => {
   const long = 'a'.repeat(30_000);
   expect(attributesIn(`${long}\n\n~~~raft\nelect S1\n~~~`, 'a.md')).toMatchObject([{ source: 'elect S1' }]);
-  for (const text of [`{ /* ${long} */ "cluster": { "servers": 3 } }`, `servers 3\nbutton "${long}": heal`])
-    await expect(compile(text)).resolves.toMatchObject({ cluster: { servers: 3 } });
+  await expect(compile(`{ /* ${long} */ "cluster": { "servers": 3 } }`)).resolves.toMatchObject({
+    cluster: { servers: 3 },
+  });
 });

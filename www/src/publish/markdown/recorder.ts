@@ -6,7 +6,7 @@ import { failureOf } from '../../engine/error.js';
 import { withLineEndAdvice } from '../../scenario/text-form/advice/line-ends.js';
 import { optionsIn } from '../../scenario/text-form/options.js';
 import { withoutButtons } from '../../scenario/text-form/parser/buttons.js';
-import { checkLength } from '../../scenario/text-form/parser/parse.js';
+import { checkLength, parse } from '../../scenario/text-form/parser/parse.js';
 import { isTextFormInPlace, openSource } from '../../store/sources/source.js';
 import { type RecordFigureOptions, recordFigure, toDataUrl } from '../record-figure.js';
 import type { Attributes } from './markup.js';
@@ -37,11 +37,12 @@ export function record(
 export const recordElement = (attributes: Attributes, options: RecordFigureOptions): Promise<string> =>
   withOptions(attributes.source ?? '', () => recordFigure(attributes, options));
 
-/** The scenario that the text describes. It has no buttons. */
-export function compile(written: string): Promise<object> {
-  const { text } = withoutButtons(written);
+/** The scenario that the text describes. Its buttons are read, and then left out. */
+export function compile(text: string): Promise<object> {
   return withOptions(text, async () => {
-    const run = await openSource({ script: text });
+    const isTextForm = isTextFormInPlace(text);
+    if (isTextForm) parse(text);
+    const run = await openSource({ script: isTextForm ? withoutButtons(text).text : text });
     const scenario = run.experiment;
     run.dispose();
     return scenario;
