@@ -160,7 +160,7 @@ const EMBED_STEPS: Step[] = [
       await toText(page);
       return visitor.make('text', async (mark) => {
         await page.locator('.cm-content').press('ControlOrMeta+End');
-        await page.keyboard.insertText(`\n> ${mark}`);
+        await page.keyboard.insertText(`\n> ${mark}.`);
       });
     },
   },
@@ -171,7 +171,7 @@ const EMBED_STEPS: Step[] = [
       await toText(visitor.page);
       // With its mark at both ends, it replaces most of any other text.
       return visitor.make('text', (mark) =>
-        replaceText(visitor.page, `title ${mark} begins\nservers 3\nelect S1\n> ${mark}`),
+        replaceText(visitor.page, `title ${mark} begins\nservers 3\nelect S1\n> ${mark}.`),
       );
     },
   },

@@ -86,9 +86,9 @@ describe('a picture with panels', () => {
   });
 
   test('is cut after 12 panels, and the warning says how to get the rest', async () => {
-    const text = `show logs\nservers 1\nelect S1${Array.from({ length: 14 }, (_, i) => `\n> P${i + 1}`).join('')}`;
+    const text = `show logs\nservers 1\nelect S1${Array.from({ length: 14 }, (_, i) => `\n> P${i + 1}.`).join('')}`;
     const first = await draw(text, { panels: true });
-    expect([first.find('P12'), first.find('P13')]).toEqual([expect.anything(), undefined]);
+    expect([first.find('P12.'), first.find('P13.')]).toEqual([expect.anything(), undefined]);
     expect(first.warnings).toEqual([expect.stringMatching(/first 12 of 14 panels.*"start 13"/)]);
     const rest = await draw(`start 13\n${text}`, { panels: true });
     expect(rest.texts.flatMap(({ text }) => text.match(/^P\d+/) ?? [])).toEqual(['P13', 'P14']);

@@ -212,7 +212,7 @@ async function expectAnyTextToRunOrFail(rounds: number) {
     const written: string[] = [];
     const lines = Array.from({ length: 1 + below(8) }, () => {
       if (below(5) === 0) {
-        written.push(`a${noise()}${noise()}z`.replace(/\p{Surrogate}/gu, '?'));
+        written.push(`a${noise()}${noise()}z.`.replace(/\p{Surrogate}/gu, '?'));
         return `> ${written.at(-1)}`;
       }
       const line = pick(LINES).replace(/@/g, () => pick(['S1', 'S2', 'S3', 'S4', 'S5', 'leader']));

@@ -46,6 +46,9 @@ test.for<[wrong: string, reason: string, meant: string, line?: number]>([
   ['button "Go": crash S2 /   write x = 1', 'wrappedButton', 'button "Go": crash S2; write x = 1', 3],
   ['button "Go": crash S2; # first /   heal', 'wrappedButton', 'button "Go": crash S2; heal', 3],
   ['> S1 sends the entry / > to S2.', 'wrappedCaption', '> S1 sends the entry to S2.'],
+  ['> The leader sends its entry to / > S2 and S3.', 'wrappedCaption', '> The leader sends its entry to S2 and S3.'],
+  ['> S1 has: /  / > x = 1, / > / > 2 copies. / > Done', 'wrappedCaption', '> S1 has: x = 1, 2 copies.'],
+  ['> Leader 把日志 / > 复制给 / > S2。', 'wrappedCaption', '> Leader 把日志复制给 S2。'],
   ['allow[crash|write]', 'bracketAfterOption', 'allow crash write'],
   ['show(rows)', 'bracketAfterOption', 'show rows'],
   ['show sequence / show caption', 'showTwice', 'show sequence caption', 3],
@@ -79,13 +82,14 @@ test.for<[text: string, reason: string, line: number, advice: string]>([
 });
 
 test.for([
-  '> S1 wins / > S2 follows',
+  '> S1 wins. / > S2 follows',
   '> S1 says "yes." / > x is set',
+  '> (Who *wins?*) / > S1 does',
+  '> S1 waits… / > and wins',
+  '> S1 wins! 🎉 / > S2 follows',
   '> S1 wins / elect S1 / > and leads',
-  '> S1 当选 / > 随后提交',
-  '> S1 当选 / > term 变为 2',
-  '> S1 leads / > commitIndex is still 0',
-  '> n1 leads / > n2 follows',
+  '> S1 wins / highlight S2 / > S2 follows',
+  '> S1 说：“同意。” / > 随后提交',
 ])('%s has two captions', (text) => {
   expect(parse(lines(text)).statements.filter(({ type }) => type === 'caption')).toHaveLength(2);
 });

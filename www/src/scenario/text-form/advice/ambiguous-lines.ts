@@ -2,15 +2,14 @@
 
 import { excludedBy, VIEWS } from '../../presentation/figure.js';
 import { optionsIn } from '../options.js';
-import { inLine, QUOTE } from '../parser/line.js';
+import { CAPTION, inLine, QUOTE } from '../parser/line.js';
 import { textError } from '../reasons.js';
 import type { Statement } from '../script.js';
 
-const FINAL_PUNCTUATION = /[.!?:;…。！？：；][\p{Pe}\p{Pf}"'*`]*$/u;
-/** A name such as `commitIndex` or `n2` can begin a sentence. */
-const LOWER_CASE_WORD = /^\p{Ll}+(?![\p{L}\d_])/u;
-/** In Chinese, a Latin word in lower case can begin a sentence too. */
-const CHINESE = /\p{Script=Han}/u;
+/** Quotation marks, brackets, emphasis and emoji may follow the sign that ends a sentence. */
+const SENTENCE_END = /[\p{Sentence_Terminal}…][\p{Quotation_Mark}\p{Pe}\p{So}\p{Mn}\s*_`]*$/u;
+/** Chinese has no space in the place of such a line end. */
+const BREAK_IN_CHINESE = /(?<=[\p{sc=Han}，、；：])\n(?=\p{sc=Han})/gu;
 const OPTION_AT_BRACKET = /^(\w+)[[({|]/;
 
 /** Lines by their numbers. */
@@ -53,13 +52,22 @@ export function refuseAmbiguousOptions(lines: Lines): void {
   }
 }
 
-/** Throws if a sentence seems to go on in the next line, which would be a caption of its own. */
-export function refuseWrappedCaptions(statements: readonly Statement[]): void {
-  const captions = statements.filter((one) => one.type === 'caption');
-  for (const [at, { line, text }] of captions.entries()) {
-    const next = captions[at + 1];
-    const mayBeComplete = FINAL_PUNCTUATION.test(text) || CHINESE.test(text);
-    if (next?.line === line + 1 && LOWER_CASE_WORD.test(next.text) && !mayBeComplete)
-      throw inLine(line, textError('wrappedCaption', { meant: `> ${text} ${next.text}` }));
+/** Throws unless the first of two successive captions ends a sentence. Otherwise, the two may be one that was wrapped. */
+export function refuseWrappedCaptions(statements: readonly Statement[], lines: Lines): void {
+  const captions = new Map(statements.flatMap((one) => (one.type === 'caption' ? [[one.line, one.text]] : [])));
+  let sentence: number[] = [];
+  const endSentence = () => {
+    const [first = 0, second] = sentence;
+    const wrapped = sentence.map((line) => captions.get(line)).join('\n');
+    const meant = `> ${wrapped.replace(BREAK_IN_CHINESE, '').replaceAll('\n', ' ')}`;
+    if (second) throw inLine(first, textError('wrappedCaption', { meant }));
+    sentence = [];
+  };
+  for (const [line, written] of lines) {
+    const text = captions.get(line);
+    if (text) sentence.push(line);
+    // A `>` alone counts as a blank line.
+    if (text ? SENTENCE_END.test(text) : !CAPTION.test(written)) endSentence();
   }
+  endSentence();
 }

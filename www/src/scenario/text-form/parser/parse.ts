@@ -65,7 +65,7 @@ function readScript(text: string): Script {
   refuseJoinedLines(text);
   refuseAmbiguousOptions(new Map(lines));
   refuseJoinedTerms(script.statements, new Map(lines));
-  refuseWrappedCaptions(script.statements);
+  refuseWrappedCaptions(script.statements, new Map(all));
   refuseWrappedButtons(text, script);
   const warnings = [...ignoredByViews(text, script.statements, names, optionsIn(text)), ...shortWaits(script)];
   // A link also starts with `#`.
