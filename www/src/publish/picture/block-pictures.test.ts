@@ -63,7 +63,7 @@ describe('a picture for a width', () => {
 
 describe('a picture with panels', () => {
   test('has each caption below its panel, in rows that fit a column of text', async () => {
-    const { width, texts, find, warnings } = await draw(`show logs\n${STORY}\n> (d)`, { panels: true });
+    const { width, texts, find, warnings } = await draw(`show logs\n${STORY}\nwait 1ms\n> (d)`, { panels: true });
     const captions = ['(a)', '(b)', '(c)', '(d)'].map(find);
     const [a, b, c, d] = captions;
     expect([b?.y, d?.y, c?.left, d?.left]).toEqual([a?.y, c?.y, a?.left, b?.left]);

@@ -54,7 +54,7 @@ export function refuseAmbiguousOptions(lines: Lines): void {
 
 /** Throws unless the first of two successive captions ends a sentence. Otherwise, the two may be one that was wrapped. */
 export function refuseWrappedCaptions(statements: readonly Statement[], lines: Lines): void {
-  const captions = new Map(statements.flatMap((one) => (one.type === 'caption' ? [[one.line, one.text]] : [])));
+  const captions = new Map(statements.filter((one) => one.type === 'caption').map(({ line, text }) => [line, text]));
   let sentence: number[] = [];
   const endSentence = () => {
     const [first = 0, second] = sentence;
