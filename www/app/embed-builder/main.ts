@@ -27,7 +27,7 @@ import { segmented, TYPING_MS } from './fields.js';
 import { nameOf } from './file-names.js';
 import { FilmSection } from './film/section.js';
 import { form } from './form.js';
-import { FileBar, openingButton } from './html-file/bar.js';
+import { debugButton, FileBar, openingButton } from './html-file/bar.js';
 import { type ClusterView, optionsForTitle } from './options.js';
 import { type Output, outputView } from './output.js';
 import { PictureSection } from './picture/section.js';
@@ -260,7 +260,7 @@ function draw(): void {
         ${tab === 'film' ? film.view({ language, figure: preview.status === 'ready' ? figure : null, width: width === 'blog' ? 680 : 360 }) : nothing}
         <div class="preview" data-width=${width} ?inert=${tab === 'picture'}>
           ${preview.box}
-          ${preview.status === 'loading' && !figure ? loadingNote : html`<div class="beside">${segmented('width', t.width, t.widths, width, resize)}${openingButton(preview, language)}</div>`}
+          ${preview.status === 'loading' && !figure ? loadingNote : html`<div class="beside">${segmented('width', t.width, t.widths, width, resize)}${openingButton(preview, language)}${debugButton(preview, language)}</div>`}
         </div>
       </section>
       ${fileBar.view(language, recent.view(language))}`,

@@ -133,6 +133,15 @@ export class Preview {
       void this.#element?.goTo(this.loaded.lineMoments[line - 1] ?? this.loaded.opening);
   }
 
+  /** Whether a figure is shown that has no "Debug this" of its own. */
+  get needsDebugButton(): boolean {
+    return this.#element !== null && figureOf(this.#element)?.debug === false;
+  }
+
+  debug(): void {
+    void this.#element?.debugThis();
+  }
+
   showOpening(): void {
     this.#line = 0;
     if (this.loaded) void this.#element?.goTo(this.loaded.opening);

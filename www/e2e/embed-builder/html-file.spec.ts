@@ -389,3 +389,18 @@ test('without scripts, the caption is inside the frame on a phone', async () => 
   const text = page.frameLocator('iframe').getByText('Written.', { exact: true });
   await expect.poll(() => text.evaluate((node) => node.getBoundingClientRect().bottom)).toBeLessThan(460);
 });
+
+test('the preview can be debugged, and a figure with `debug` is offered as a file without that line', async () => {
+  const plain = await builder({ script: TEXT });
+  await plain.locator('.beside').getByRole('button', { name: 'Debug this' }).click();
+  await expect.poll(() => plain.locator('.preview dialog h3').textContent()).toContain('S1');
+
+  const page = await builder({ script: `debug\n${TEXT}` });
+  await page.getByText('One HTML file cannot debug.').waitFor();
+  const { figure, problems } = await open(
+    String((await saved(button(page, 'Download without the line “debug”'))).bytes),
+  );
+  await button(figure, 'Next caption').waitFor();
+  await expect.poll(() => button(figure, 'Debug this').count()).toBe(0);
+  expect(problems).toEqual([]);
+});

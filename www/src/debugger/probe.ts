@@ -15,5 +15,8 @@ export function confirmDebugger(): boolean {
 /** Only V8's debugger is known to step out of JavaScript to a line of Rust. No other engine has `console.createTask`. */
 export const canStepOutToRust = (): boolean => 'createTask' in console && !isFirefox();
 
+/** Whether this code can pause. The minifier of an application's bundler may have removed the statements for that. */
+export const canPause = (): boolean => /\bdebugger\b/.test(String(confirmDebugger));
+
 /** Its debugger steps through wasm by instruction, and does not name the locals. */
 export const isFirefox = (): boolean => /\bFirefox\//.test(globalThis.navigator?.userAgent ?? '');

@@ -2,9 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { failureOf } from '../../../src/engine/error.js';
+import { withoutOption } from '../../../src/scenario/text-form/editing.js';
+import { optionsIn } from '../../../src/scenario/text-form/options.js';
 import { download } from '../../../src/util/download.js';
 import { fileName } from '../../../src/util/file-name.js';
 import { type Language, languageIn } from '../../../src/util/language.js';
+import type { Figure } from '../../embed/figure.js';
 import { appearanceOf } from '../appearance.js';
 import { nameOf } from '../file-names.js';
 import type { Preview } from '../preview.js';
@@ -62,11 +65,13 @@ export class FileBar {
     const obstacle = obstacleOf(preview, t);
     if (this.#notice && this.#notice.address !== this.#host.address()) this.#notice = null;
     const notice = this.#notice;
+    const losesDebug = obstacle === null && preview.loaded !== null && hasDebug(preview.loaded.published.figure);
+    const label = losesDebug ? t.downloadWithoutDebug : t.download;
     return html`
       <div class="file-bar">
         <p role="status" class=${notice?.isError ? 'error' : ''}>${notice?.text(t) ?? nothing}</p>
-        <p id="no-download" data-preview=${preview.status}>${obstacle ?? nothing}</p>
-        <button type="button" class="primary" aria-describedby="no-download" ?disabled=${obstacle !== null} @click=${() => this.download(language)}>${this.#isPacking ? t.packing : t.download}</button>
+        <p id="no-download" data-preview=${preview.status}>${obstacle ?? (losesDebug ? t.cannotDebug : nothing)}</p>
+        <button type="button" class="primary" aria-describedby="no-download" ?disabled=${obstacle !== null} @click=${() => this.download(language)}>${this.#isPacking ? t.packing : label}</button>
         <button type="button" title=${t.aboutOpen} @click=${() => this.#picker.click()}>${t.open}</button>
         ${this.#picker}${more}
       </div>
@@ -88,7 +93,7 @@ export class FileBar {
         throw new FigureFileError('missingParts', { cause });
       });
       const image = { src: dataUrl(loaded.poster), alt: loaded.caption ?? title };
-      const file = await packFigure({ figure, appearance, title, address, image });
+      const file = await packFigure({ figure: withoutDebug(figure), appearance, title, address, image });
       download(file, name);
       const height = loaded.rows?.height ?? loaded.height + ('height' in figure.attributes ? 0 : SPARE_HEIGHT);
       this.#nextSteps.show({ name, title, height, bytes: file.size }, language);
@@ -123,6 +128,20 @@ export function openingButton(preview: Preview, language: Language): TemplateRes
   const { loaded, figure } = preview;
   if (!loaded || !figure?.script || figure.link) return nothing;
   return html`<button type="button" class="opening" title=${t.aboutOpening} @click=${() => preview.showOpening()}>${t.opensAt(loaded.opening)}</button>`;
+}
+
+/** The author can debug every figure, also one whose readers cannot. */
+export function debugButton(preview: Preview, language: Language): TemplateResult | typeof nothing {
+  if (!preview.needsDebugButton) return nothing;
+  return html`<button type="button" class="debug" @click=${() => preview.debug()}>${STRINGS[language].debug}</button>`;
+}
+
+const hasDebug = ({ attributes, script = '' }: Figure): boolean => 'debug' in { ...attributes, ...optionsIn(script) };
+
+function withoutDebug(figure: Figure): Figure {
+  if (!hasDebug(figure)) return figure;
+  const { debug: _, ...attributes } = figure.attributes;
+  return { attributes, ...(figure.script !== undefined && { script: withoutOption(figure.script, 'debug') }) };
 }
 
 /** Why Download is disabled. */

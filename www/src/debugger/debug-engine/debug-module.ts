@@ -17,6 +17,9 @@ export interface DebugModules {
   sources(): Promise<Record<string, string>>;
 }
 
+/** With this tag, a page names the debug engine's address without loading any code. */
+const ADDRESS_TAG = 'meta[name=raft-playground-debug-wasm]';
+
 let address: string | undefined;
 let modules: Promise<DebugModules> | undefined;
 let loaded: DebugModules | undefined;
@@ -47,10 +50,12 @@ export function debugModules(): Promise<DebugModules> {
   return modules;
 }
 
-const engineUrl = (): URL =>
-  address === undefined
+function engineUrl(): URL {
+  const given = address ?? globalThis.document?.querySelector<HTMLMetaElement>(ADDRESS_TAG)?.content;
+  return given === undefined
     ? new URL('../../generated/raft_debug_bg.wasm', import.meta.url)
-    : new URL(address, globalThis.location?.href ?? 'file:///');
+    : new URL(given, globalThis.location?.href ?? 'file:///');
+}
 
 async function download(): Promise<DebugModules> {
   let url: URL | null = null;

@@ -8,6 +8,7 @@ import type { SourceAnchor } from '../../analysis/algorithm/anchors.js';
 import { decisionOf, eventOfRule, explainEvent } from '../../analysis/algorithm/explain.js';
 import { RecordedStep } from '../../analysis/algorithm/handling.js';
 import { hasLine, sourceOf } from '../../analysis/algorithm/source.js';
+import type { Applied, Explanation } from '../../analysis/algorithm/types.js';
 import type { Cluster, EventView } from '../../engine.js';
 import { causeChain, type EventRef } from '../history.js';
 import { eventOf } from '../source.js';
@@ -46,18 +47,27 @@ export function decisionAt(cluster: Cluster, ref: EventRef, chosen?: SourceAncho
   return { place, server, event, later, input: causeChain(cluster, explanation.event ?? given) };
 }
 
+/** The same for a rule of an explained step. */
+export function decisionOfRule(cluster: Cluster, explanation: Explanation, rule: Applied): Decision | null {
+  const event = eventOfRule(explanation, rule);
+  return event === undefined || !rule.place ? null : decisionAt(cluster, event, rule.place);
+}
+
 /** `undefined` if the debug engine does not run the line. */
 export async function findVisit(replayed: ReplayedStep, decision: Decision): Promise<Visit | undefined> {
-  const { place, server, event, later, input } = decision;
-  const { file, line } = sourceOf(place);
-  const arrivals: Visit[] = [];
-  const emissions: Visit[] = [];
-  await followLines(replayed, input, { server }, (traced, refresh) => {
-    if (traced.file === file && traced.line === line) arrivals.push({ ...traced, refresh });
-    if (traced.name === 'Node::event' && isOfKind(traced.values.event ?? null, event))
-      emissions.push({ ...traced, refresh });
+  const visits: Visit[] = [];
+  await followLines(replayed, decision.input, { server: decision.server }, (traced, refresh) => {
+    if (isArrival(traced, decision) || isEmission(traced, decision)) visits.push({ ...traced, refresh });
     return true;
   });
+  return visitAmong(visits, decision);
+}
+
+/** The deciding visit among the lines that the server ran, in order. */
+export function visitAmong<Line extends TracedLine>(lines: Line[], decision: Decision): Line | undefined {
+  const { place, event, later } = decision;
+  const arrivals = lines.filter((line) => isArrival(line, decision));
+  const emissions = lines.filter((line) => isEmission(line, decision));
   // This line runs in a loop, once for each entry.
   if (event.kind === 'applied' && place === 'apply')
     return arrivals.find(({ values }) => values.index === event.data.index);
@@ -70,8 +80,16 @@ export async function findVisit(replayed: ReplayedStep, decision: Decision): Pro
   }
   // Count from the end, because the trace leaves out the server's earlier inputs.
   const emitted = firstOfEachCall(emissions).at(-1 - later.length);
-  return (emitted && visits.findLast(({ refresh }) => refresh < emitted.refresh)) ?? visits[0];
+  return (emitted && visits.findLast((visit) => lines.indexOf(visit) < lines.indexOf(emitted))) ?? visits[0];
 }
+
+function isArrival(traced: TracedLine, { place }: Decision): boolean {
+  const { file, line } = sourceOf(place);
+  return traced.file === file && traced.line === line;
+}
+
+const isEmission = ({ name, values }: TracedLine, { event }: Decision): boolean =>
+  name === 'Node::event' && isOfKind(values.event ?? null, event);
 
 /** Whether a `raft_core::Event` has the kind of an event of the run. */
 function isOfKind(value: Value, { kind }: EventView): boolean {
@@ -80,7 +98,7 @@ function isOfKind(value: Value, { kind }: EventView): boolean {
 }
 
 /** Control returns to a line after each function that it calls. */
-function firstOfEachCall(arrivals: Visit[]): Visit[] {
+function firstOfEachCall<Line extends TracedLine>(arrivals: Line[]): Line[] {
   const calls = new Set<number>();
   return arrivals.filter(({ call }) => !calls.has(call) && calls.add(call));
 }

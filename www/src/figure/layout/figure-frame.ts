@@ -1,10 +1,10 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { CoreStrings } from '../../i18n/index.js';
 import type { MainView } from '../../scenario/lessons/main-view.js';
-import { type FigureOptions, viewsIn } from '../../scenario/presentation/figure.js';
+import { type FigureOptions, hasToolbar, viewsIn } from '../../scenario/presentation/figure.js';
 import type { FrameProps } from '../../shell/panel-layout.js';
 import type { PanelName } from '../../shell/registry.js';
-import { isLoadFailure } from '../../store/failure.js';
+import { failureOf, isLoadFailure } from '../../store/failure.js';
 import type { UiState } from '../../store/ui-state.js';
 import { noticeContent } from '../../ui/notice.js';
 
@@ -38,7 +38,8 @@ export function figureFrame(
 ): TemplateResult {
   const { state, lacks, dispatch } = props;
   const hasRun = props.run !== null;
-  const status = state.fatal ? 'broken' : hasRun ? '' : 'waiting';
+  const awaitsRun = state.fatal && failureOf(state.fatal.error).reason === 'namesNoRun';
+  const status = awaitsRun ? 'broken awaits-run' : state.fatal ? 'broken' : hasRun ? '' : 'waiting';
   const canRetry = state.fatal && isLoadFailure(state.fatal.error);
   // In a figure without controls, a click toggles playback, so that the user can still stop the animation.
   const toggle = () => figure.controls || dispatch({ name: 'togglePlay', detail: undefined });
@@ -57,7 +58,7 @@ export function figureFrame(
         <div class="dock">
           <p class="notice ${state.notice.problem ? 'problem' : ''}" aria-live=${state.isUsed || state.notice.problem ? 'polite' : 'off'}>${hasRun ? noticeContent(state, t) : ''}</p>
           ${banner(state, t)}
-          <div part="toolbar" data-slot="controls" ?hidden=${!figure.controls}></div>
+          <div part="toolbar" data-slot="controls" ?hidden=${!hasToolbar(figure)}></div>
         </div>
       </div>
       <div class="fatal" data-slot="fatal" ?hidden=${!state.fatal}></div>

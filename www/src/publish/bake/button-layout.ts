@@ -2,7 +2,7 @@
 
 import { moveLabels } from '../../moves/labels.js';
 import { parseAllow } from '../../scenario/presentation/allow.js';
-import type { FigureOptions } from '../../scenario/presentation/figure.js';
+import { type FigureOptions, hasToolbar } from '../../scenario/presentation/figure.js';
 import type { ButtonLine } from '../../scenario/text-form/parser/button-line.js';
 import { widthOf } from '../../ui/graphics/letters.js';
 import type { Language } from '../../util/language.js';
@@ -28,7 +28,8 @@ export function buttonRowWords(buttons: readonly ButtonLine[], figure: FigureOpt
   const words: string[] = [];
   for (let width = WIDEST, most = 1; width >= NARROWEST; width -= 10) {
     const rows = countRows(widthsAt(Math.min(14, 0.037 * width)), width - (width < 560 ? 22 : 30));
-    if (rows > most) words.push(`controls-${2 + rows * ROW + (figure.controls ? TRANSPORT : 0)}-below-${width + 10}`);
+    if (rows > most)
+      words.push(`controls-${2 + rows * ROW + (hasToolbar(figure) ? TRANSPORT : 0)}-below-${width + 10}`);
     most = Math.max(most, rows);
   }
   return words;

@@ -9,6 +9,12 @@ export interface StepCaption {
   text: Words;
 }
 
+/**
+ * A line of a text: the first step of the script that it became, what it is about, and the servers that it names. The topic is
+ * a command such as `elect`, what a wait is for, or a kind of message after `>` (it is sent) or `<` (it arrives).
+ */
+export type Cause = readonly [start: number, topic: string, ...servers: number[]];
+
 /** Plain JSON. */
 export interface Display {
   /** `names[0]` is the name of server 1. A server without one keeps `S` and its id. */
@@ -17,6 +23,8 @@ export interface Display {
   labels?: readonly string[];
   /** `highlights[0]` is what caption 1 points out, such as `S2 #3`. Names are allowed, and `''` is nothing. */
   highlights?: readonly string[];
+  /** The lines that lead to the captions, in order. */
+  causes?: readonly Cause[];
   /** How many lines at the start of the script were invented to reach given logs. */
   historyLines?: number;
   /** The ids of the messages that the view `sequence` shows, in place of its own choice. */
@@ -51,13 +59,14 @@ export function readDisplay(json: unknown): Display {
   const names = texts('names');
   const labels = texts('labels');
   const highlights = texts('highlights');
-  const { historyLines, sequenceMessages, captions } = Object(json);
+  const { causes, historyLines, sequenceMessages, captions } = Object(json);
   const given = names.filter(Boolean);
   const hasNames = given.length > 0 && given.every(isServerName) && new Set(given).size === given.length;
   return {
     ...(hasNames && { names }),
     ...(labels.length > 0 && { labels }),
     ...(highlights.some(Boolean) && { highlights }),
+    ...(Array.isArray(causes) && causes.every(Array.isArray) && { causes: causes as unknown as Cause[] }),
     ...(Number.isInteger(historyLines) && historyLines > 0 && { historyLines }),
     ...(Array.isArray(sequenceMessages) && sequenceMessages.every(Number.isInteger) && { sequenceMessages }),
     ...(Array.isArray(captions) && captions.length > 0 && captions.every(isCaptionInOrder) && { captions }),
@@ -78,9 +87,9 @@ function isCaptionInOrder(caption: StepCaption | null, at: number, all: readonly
 
 /**
  * A link's hash with the display data after an `&`, where pages that do not know it ignore it. The link is for a run that its user
- * may change, so it gets no captions at steps.
+ * may change, so it gets no captions at steps, and none of their causes.
  */
-export function withDisplayLink(hash: string, { captions: _, ...display }: Display): string {
+export function withDisplayLink(hash: string, { captions: _, causes: _causes, ...display }: Display): string {
   return withFigureLink(hash, display);
 }
 

@@ -135,8 +135,10 @@ describe('display data', () => {
     );
     using plain = await open('servers 3; elect S1; write "SET 5" = ""; > a; add S4; > b; cut S3 -> S1');
     expect(named.experiment).toEqual(plain.experiment);
-    expect(displayOf(plain)).toEqual({});
+    const { causes, ...rest } = displayOf(plain);
+    expect(rest).toEqual({});
     expect(displayOf(named)).toEqual({
+      causes,
       names: ['北京', '上海', 'node-3', 'Zürich'],
       labels: ['SET 5'],
       highlights: ['', '上海 #2 北京#2'],

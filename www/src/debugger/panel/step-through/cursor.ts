@@ -31,9 +31,10 @@ export class Cursor {
   /** It stays selected until the line of another rule is marked. */
   rule: Applied;
 
-  constructor(trace: LineTrace, applied: Applied[], selected: Applied) {
+  /** `visit` is the line of the trace at which `selected` decided, if its line ran several times. */
+  constructor(trace: LineTrace, applied: Applied[], selected: Applied, visit?: TracedLine) {
     this.lines = withoutMovedValues(trace);
-    this.stops = stopsOf(this.lines, applied);
+    this.stops = stopsOf(this.lines, applied, visit && { rule: selected, at: trace.lines.indexOf(visit) });
     this.#sources = trace.sources;
     const active = this.stops.flatMap(({ at }) => callStack(this.lines, at));
     this.#ruleCalls = new Set(active.map((at) => (this.lines[at] as TracedLine).call));
@@ -105,9 +106,10 @@ export class Cursor {
   }
 }
 
-/** A rule that applied for the second time gets the second visit of its line. */
-function stopsOf(lines: TracedLine[], applied: Applied[]): Stop[] {
+/** Unless its stop is `known`, a rule that applied for the second time gets the second visit of its line. */
+function stopsOf(lines: TracedLine[], applied: Applied[], known?: Stop): Stop[] {
   const stops = applied.flatMap((rule, position) => {
+    if (rule === known?.rule) return known;
     if (!rule.place) return [];
     const { file, line } = sourceOf(rule.place);
     const visits = lines.flatMap((one, at) => (one.file === file && one.line === line ? at : []));

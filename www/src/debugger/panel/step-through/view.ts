@@ -5,7 +5,7 @@ import { adopt } from '../../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../../ui/view.js';
 import { hasModifier, isComposing } from '../../../util/key-event.js';
 import { shortcutKey } from '../../../util/shortcut-key.js';
-import type { LineTrace } from '../../debug-engine/trace-lines.js';
+import type { LineTrace, TracedLine } from '../../debug-engine/trace-lines.js';
 import { changeOf, sentenceOf, titleOf, valuesOf, type Wording } from '../wording.js';
 import { Cursor, type Move } from './cursor.js';
 import { callStack } from './navigation.js';
@@ -33,6 +33,8 @@ export interface StepThroughProps {
   explanation: Explanation;
   /** The rule at whose line it opens. */
   selected: Applied;
+  /** The visit of that line at which the debugger would stop. */
+  visit: TracedLine | undefined;
   wording: Wording;
   words: StepWords;
   onClose(): void;
@@ -48,7 +50,7 @@ export class StepThroughView extends PanelView {
     super(host);
     adopt(this.root, css);
     this.#props = props;
-    this.#cursor = new Cursor(props.trace, props.explanation.applied, props.selected);
+    this.#cursor = new Cursor(props.trace, props.explanation.applied, props.selected, props.visit);
     this.#values = new ValuesView(props.words, () => this.#draw());
     this.root.addEventListener('keydown', (event) => this.#press(event));
     this.#draw();

@@ -1,0 +1,194 @@
+// From a figure in a post to Rust, and from the page's own cluster to a figure.
+
+import { copyFile, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { at } from '../../../tools/scripts/build/paths.mjs';
+import { sourceOf } from '../../src/analysis/algorithm/source.js';
+import type { Cluster } from '../../src/engine.js';
+import type { RaftPlayground } from '../../src/raft-playground.js';
+import type { Store } from '../../src/store/store.js';
+import { useSite, watch } from '../support/harness.js';
+import { bakePost, type StaticHost, startStaticHost } from '../support/static-host.js';
+import { attachDebugger, mappedRanges } from './debugger.js';
+
+const site = useSite();
+
+const POLICY = { 'Content-Security-Policy': "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'" };
+const SNAPSHOT = `debug; servers A B C; show rows caption; start 2; elect A; crash C; write x = 1; snapshot A; > A compacts its log.
+  restart C nowait; wait for InstallSnapshot; > A sends the snapshot.; wait 200ms; > C installs it.`;
+const ELECTION = 'debug; servers 3; show ring caption; controls none; start 1; elect S2; > S2 wins.';
+
+const fence = (text: string) =>
+  `<pre><code class="language-raft">${text.replace(/; /g, '\n').replace(/>/g, '&gt;')}</code></pre>`;
+const button = (figure: Locator) => figure.getByRole('button', { name: 'Debug this' });
+
+async function open(url: string) {
+  const page = await (
+    await site.newContext({ reducedMotion: 'reduce', viewport: { width: 800, height: 1400 } })
+  ).newPage();
+  const problems = watch(page, new URL(url).origin);
+  await page.goto(url);
+  const figures = page.locator('raft-playground');
+  return { page, problems, first: figures.first(), second: figures.nth(1) };
+}
+
+async function openPost(texts: string[], before = '') {
+  const host = await startStaticHost(POLICY);
+  return { host, ...(await open(await bakePost(host, before + texts.map(fence).join('')))) };
+}
+
+/** Presses a button with a debugger attached, and steps out. Resolves to the line that this reaches, and to an expression there. */
+async function stopAfter(page: Page, press: Locator, expression: string) {
+  const cdp = await page.context().newCDPSession(page);
+  const { pauseAfter, evaluate, rangeOf } = await attachDebugger(cdp);
+  await pauseAfter(() => press.click());
+  const paused = await pauseAfter(() => cdp.send('Debugger.stepOut'));
+  const { file, line } = rangeOf(paused, await mappedRanges(site.url)) ?? {};
+  const value = await evaluate(paused, expression);
+  await cdp.send('Debugger.disable');
+  return { file, line, value };
+}
+
+test('each of two baked figures stops at its caption, under the documented policy', {
+  tags: ['quick', 'chromium'],
+}, async () => {
+  const { host, page, problems, first, second } = await openPost([SNAPSHOT, ELECTION]);
+  for (const figure of [first, second]) await button(figure).waitFor();
+  expect(host.requests.filter((path) => /wasm|debug|devtools/.test(path))).toEqual([]);
+  await first.evaluate(async (figure) => {
+    await new Promise((resolve) => setTimeout(resolve));
+    const heard: string[] = [];
+    for (const type of ['ready', 'error']) figure.addEventListener(type, () => heard.push(type));
+    Object.assign(globalThis, { heard });
+  });
+
+  await expect(stopAfter(page, button(first), '[self.id, peer.id]')).resolves.toEqual({
+    ...sourceOf('sendSnapshot'),
+    value: [1, 3],
+  });
+  await first.getByText('The debugger stopped at A:').waitFor();
+  await expect(page.evaluate('[raft.inspect(3).lastApplied, heard]')).resolves.toEqual([0, []]);
+
+  await expect(stopAfter(page, button(second), 'self.id')).resolves.toEqual({ ...sourceOf('votesGranted'), value: 2 });
+  await second.getByText('The debugger stopped at S2:').waitFor();
+  await expect(page.evaluate('raft.inspect(2).role')).resolves.toBe('leader');
+  expect(problems).toEqual([]);
+});
+
+test('without a debugger, Step through opens at the deciding visit, and the page keeps its own raft', async () => {
+  const { page, first } = await openPost([SNAPSHOT]);
+  await button(first).waitFor();
+  await page.evaluate('var raft = "mine"');
+  await button(first).click();
+  const dialog = first.locator('dialog');
+  await expect
+    .poll(() => dialog.locator('.source-line[aria-current=true] .number').textContent())
+    .toBe(`${sourceOf('sendSnapshot').line}`);
+  await page.keyboard.press('Escape');
+  await expect.poll(() => button(first).evaluate((it) => it.matches(':focus'))).toBe(true);
+  await expect(page.evaluate('raft')).resolves.toBe('mine');
+});
+
+test('the engine takes over a baked figure without an event, and its highlight stays', async () => {
+  const { first } = await openPost([SNAPSHOT]);
+  await button(first).waitFor();
+  const heard = await first.evaluate(async (figure: RaftPlayground) => {
+    const tasks = async () => {
+      for (let count = 0; count < 3; count++) await new Promise((resolve) => setTimeout(resolve));
+    };
+    figure.setAttribute('highlight', 'B');
+    await tasks();
+    const types: string[] = [];
+    for (const type of ['ready', 'momentchange', 'playingchange', 'error'])
+      figure.addEventListener(type, () => types.push(type));
+    await figure.live();
+    await tasks();
+    return [types, (figure.debugTarget.store?.() as Store | null)?.state.highlight];
+  });
+  expect(heard).toEqual([[], [{ kind: 'server', id: 2 }]]);
+});
+
+test.for([
+  ['raft_debug_bg.wasm', 404],
+  ['raft_wasm_bg.wasm', 404],
+  ['devtools.js', 403],
+] as const)('if %s gives %i, the figure says what to add, and still plays', async ([file, status]) => {
+  const { host, first } = await openPost([SNAPSHOT]);
+  host.statuses[`blog/raft/${file}`] = status;
+  await button(first).click();
+  await first.locator('.notice.problem', { hasText: '--debug' }).waitFor();
+  await first.getByRole('button', { name: 'Next caption' }).click();
+  await first.locator('[part~=caption]').getByText('C installs it.').first().waitFor();
+});
+
+/** The page of the guide, with its script in a file, as the policy demands. */
+async function openOwnPage({ folder, url }: StaticHost) {
+  const guide = await readFile(at('docs/guide/engine.md'), 'utf8');
+  const [whole = '', markup = '', script = ''] =
+    /```html\n(.*?)<script type="module">(.*?)<\/script>/s.exec(guide) ?? [];
+  expect(whole.split('\n').length).toBeLessThanOrEqual(30);
+  await copyFile(at('dist/raft_debug_bg.wasm.map'), join(folder, 'raft_debug_bg.wasm.map'));
+  await writeFile(join(folder, 'mine.js'), `${script}globalThis.cluster = cluster;`);
+  await writeFile(join(folder, 'mine.html'), `${markup}<script type="module" src="mine.js"></script>`);
+  const opened = await open(`${url}mine.html`);
+  const named = (name: string) => opened.page.getByRole('button', { name, exact: true });
+  await named('Deliver').waitFor();
+  return { ...opened, named };
+}
+
+test("the guide's page draws its own cluster, and stops in Rust for the next call", {
+  tags: ['quick', 'chromium'],
+}, async () => {
+  const { page, problems, first, named } = await openOwnPage(await startStaticHost(POLICY));
+  const deliverAll = async () => {
+    while (await page.evaluate('cluster.messages().length')) await named('Deliver').click();
+  };
+  await named('Tick S1').click();
+  await first.getByText('PreVote').first().waitFor();
+  await deliverAll();
+  await named('Write').click();
+  await deliverAll();
+
+  await first.evaluate((figure: RaftPlayground) => figure.debug({ next: true }).then(() => {}));
+  await expect(stopAfter(page, named('Snapshot'), 'self.id')).resolves.toEqual({ ...sourceOf('compact'), value: 1 });
+  for (const name of ['Add S4', 'Promote S4']) {
+    await named(name).click();
+    await deliverAll();
+  }
+  await expect(
+    page.evaluate('[cluster.log(4).lastIncludedIndex, cluster.inspect(4).configuration.voters]'),
+  ).resolves.toEqual([2, [1, 2, 3, 4]]);
+  await expect.poll(() => first.locator('[part~=node]').count()).toBe(4);
+  expect(problems).toEqual([]);
+});
+
+test('the element never changes or disposes of that cluster, and says why it cannot show one', async () => {
+  const { first } = await openOwnPage(await startStaticHost());
+  const found = await first.evaluate(async (figure: RaftPlayground) => {
+    const cluster = Reflect.get(globalThis, 'cluster') as Cluster;
+    const errors: string[] = [];
+    const nextError = () => new Promise((resolve) => figure.addEventListener('error', resolve, { once: true }));
+    figure.addEventListener('error', (event) => errors.push(Reflect.get(event, 'detail').message));
+    cluster.tickServer(1, 300);
+    const saved = cluster.save();
+    const shown = [await figure.load('servers 3\nelect S1'), await figure.load(cluster), figure.cluster === cluster];
+    figure.setAttribute('controls', 'full');
+    await nextError();
+    shown.push(figure.cluster === cluster, await figure.load(cluster));
+    const isUnchanged = cluster.save() === saved;
+    figure.setAttribute('controls', 'none');
+    cluster.dispose();
+    shown.push(await figure.load(cluster));
+    return { shown, isUnchanged, errors: [...new Set(errors)] };
+  });
+  expect(found).toEqual({
+    shown: [true, true, true, false, false, false],
+    isUnchanged: true,
+    errors: [
+      expect.stringContaining('load a copy, from cluster.save()'),
+      expect.stringContaining('create or load a new one'),
+    ],
+  });
+});

@@ -1,0 +1,228 @@
+// The step that a text's caption is about: the outcome of what it points out, or else of the last line before it.
+
+import { explainStep } from '../../analysis/algorithm/explain.js';
+import type { RuleId } from '../../analysis/algorithm/rules.js';
+import type { Applied, Explanation } from '../../analysis/algorithm/types.js';
+import type { Cluster } from '../../engine.js';
+import type { Cause } from '../../scenario/presentation/display.js';
+import { type Highlight, notedIn, type Target, targetsOf } from '../../scenario/presentation/highlight.js';
+
+/** How many steps before a caption are searched. */
+const MAX_STEPS = 1000;
+
+/** A rule that had an effect, in its step. */
+export interface Effect {
+  explanation: Explanation;
+  applied: Applied;
+}
+
+/** Groups of rules. The first group that had an effect wins, and within a group the latest step. */
+type Outcomes = readonly (readonly RuleId[])[];
+
+const REFUSED_VOTE: RuleId[] = ['voteLog', 'voteOnce', 'stickiness', 'voteTerm'];
+const CAMPAIGN: RuleId[] = ['startElection', 'preVote', 'nonVoter'];
+const COMMIT: RuleId[] = ['advanceCommit', 'commitOwnTerm', 'commitMajority'];
+const REPAIR: RuleId[] = ['installSnapshot', 'truncate'];
+const STEP_DOWN: RuleId[] = ['leaveCluster', 'checkQuorum', 'higherTerm', 'yieldToLeader'];
+
+const ELECTION: Outcomes = [['winElection'], REFUSED_VOTE, ['countVote'], CAMPAIGN];
+const MEMBERSHIP: Outcomes = [['leaveCluster'], ['configuration', 'refuseRequest']];
+const RECOVERY: Outcomes = [REPAIR, ['winElection'], ['advanceCommit'], ['appendNew'], ['consistencyCheck'], STEP_DOWN];
+/** Time that passes may bring anything, so the rarest comes first. */
+const ANYTHING: Outcomes = [
+  ['leaveCluster'],
+  ['winElection'],
+  ['checkQuorum'],
+  REPAIR,
+  COMMIT,
+  CAMPAIGN,
+  ['appendNew'],
+  ['grantVote'],
+];
+
+/** By the topic of a `Cause`. No rule of Raft carries out the other lines, such as a crash or a partition. */
+const OUTCOMES: Record<string, Outcomes> = {
+  elect: ELECTION,
+  timeout: ELECTION,
+  splitVote: ELECTION,
+  transfer: [['winElection'], CAMPAIGN, ['transfer']],
+  waitForLeader: [['winElection']],
+  waitForTerm: [['startElection'], ['higherTerm']],
+  leader: [['winElection']],
+  candidate: [['startElection']],
+  preCandidate: [['preVote']],
+  follower: [STEP_DOWN],
+  vote: [['grantVote']],
+  write: [[...COMMIT, 'appendCommand', 'refuseRequest']],
+  read: [['readIndex', 'readOwnTerm', 'refuseRequest']],
+  replication: [['appendNew', 'installSnapshot']],
+  commit: [['advanceCommit'], ['followCommit']],
+  apply: [['apply']],
+  snapshot: [['compact', 'refuseRequest']],
+  addLearner: [['installSnapshot'], ['appendNew'], ['configuration']],
+  add: MEMBERSHIP,
+  addVoter: MEMBERSHIP,
+  promote: MEMBERSHIP,
+  demote: MEMBERSHIP,
+  remove: MEMBERSHIP,
+  change: MEMBERSHIP,
+  try: [['refuseRequest']],
+  restart: RECOVERY,
+  resume: RECOVERY,
+  heal: RECOVERY,
+  healLink: RECOVERY,
+  healServer: RECOVERY,
+  wait: ANYTHING,
+  do: ANYTHING,
+  '>RequestVote': [['startElection']],
+  '>PreVote': [['preVote']],
+  '>AppendEntries': [['sendEntries'], ['heartbeat']],
+  '>heartbeat': [['heartbeat']],
+  '>InstallSnapshot': [['sendSnapshot']],
+  '>TimeoutNow': [['transfer']],
+};
+
+/** The leader applies these for the server that a line names. */
+const FOR_ANOTHER_SERVER: ReadonlySet<RuleId> = new Set(['configuration', 'leaveCluster', 'refuseRequest', 'transfer']);
+
+const OF_ENTRIES: Outcomes = [
+  [...REPAIR, 'compact'],
+  COMMIT,
+  ['configuration', 'appendCommand', 'noOp'],
+  ['appendNew'],
+];
+const OF_DETAILS: Record<string, Outcomes> = {
+  votes: [['winElection'], ['grantVote', 'countVote', ...REFUSED_VOTE]],
+  vote: [REFUSED_VOTE, ['grantVote']],
+  commit: [COMMIT],
+  snapshot: [['installSnapshot', 'compact']],
+  destroyed: [['truncate']],
+};
+
+/** What the lines before `step` have led to. `undefined`: no rule of Raft had a part in it. */
+export function effectOf(
+  cluster: Cluster,
+  causes: readonly Cause[],
+  step: number,
+  highlight: Highlight,
+): Effect | undefined {
+  const lines = linesBefore(cluster, causes, step).map(([start, topic, ...servers]) => ({
+    first: firstStepOf(cluster, start, step),
+    topic,
+    servers,
+  }));
+  const effects = effectsIn(cluster, Math.max(lines[0]?.first ?? step + 1, step - MAX_STEPS + 1), step);
+  const targets = [...highlight, ...notedIn(highlight)];
+  for (const target of targets) {
+    const found = ofTarget(effects, target);
+    if (found) return found;
+  }
+  const pointedOut = targetsOf(targets, 'server').map(({ id }) => id);
+  for (const { first, topic, servers } of lines.toReversed()) {
+    const since = effects.filter(({ explanation }) => explanation.step >= first);
+    const there = since.filter(({ explanation }) => pointedOut.includes(explanation.server ?? 0));
+    const found = ofTopic(there, topic, servers) ?? best(there, ANYTHING) ?? ofTopic(since, topic, servers);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** The lines that have begun since the previous caption. Captions in a row share theirs. */
+function linesBefore(cluster: Cluster, causes: readonly Cause[], step: number): Cause[] {
+  const { script = [] } = cluster.experiment;
+  const done = cluster.at(step).linesCarriedOut();
+  const isAtCaption = Boolean(script[done - 1]?.caption);
+  const begun = causes.filter(([start]) => (isAtCaption ? start < done : start <= done));
+  const [last = 0] = begun.at(-1) ?? [];
+  const caption = script.slice(0, last).findLastIndex((line) => line.caption);
+  return begun.filter(([start]) => start > caption);
+}
+
+/** The first step, up to `last`, that can belong to a line of the script. */
+function firstStepOf(cluster: Cluster, line: number, last: number): number {
+  let [low, high] = [1, last];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (cluster.at(middle).linesCarriedOut() >= line) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+function effectsIn(cluster: Cluster, first: number, last: number): Effect[] {
+  const steps = Array.from({ length: Math.max(0, last - first + 1) }, (_, at) => explainStep(cluster, first + at));
+  return steps.flatMap((explanation) =>
+    explanation.applied
+      .filter((applied) => applied === explanation.decided || hasEffect(applied))
+      .map((applied) => ({ explanation, applied })),
+  );
+}
+
+/** A check that is switched off has none. Nor has a follower's use of a configuration, which the leader has decided. */
+function hasEffect({ rule, outcome, event, place }: Applied): boolean {
+  if (place === null || place === 'useConfiguration') return false;
+  return (
+    outcome === 'done' || outcome === 'failed' || (outcome === 'off' && event !== null && rule !== 'consistencyCheck')
+  );
+}
+
+function best(effects: Effect[], outcomes: Outcomes): Effect | undefined {
+  for (const rules of outcomes) {
+    const matching = effects.filter(({ applied }) => rules.includes(applied.rule) && hasEffect(applied));
+    const latest = matching.filter(({ explanation }) => explanation === matching.at(-1)?.explanation);
+    const [found] = rules.flatMap((rule) => latest.filter(({ applied }) => applied.rule === rule));
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** Without `servers`, a line is about any server. */
+function ofTopic(effects: Effect[], topic: string, servers: number[]): Effect | undefined {
+  const own = effects.filter((effect) => servers.length === 0 || servers.some((id) => concerns(effect, id)));
+  if (Object.hasOwn(OUTCOMES, topic)) return best(own, OUTCOMES[topic] ?? []);
+  const [, direction, name = ''] = /^([<>])(.+)$/.exec(topic) ?? [];
+  if (!direction) return undefined;
+  // A reply is sent by the step in which its request arrives.
+  const kind = (direction === '>' ? name.replace(/Reply$/, '') : name).replace('heartbeat', 'AppendEntries');
+  return own.findLast(({ explanation: { input, decided }, applied }) => {
+    const isOfKind = input.type === 'message' && [input.kind, 'reply', 'any'].includes(kind);
+    return applied === decided && (isOfKind || topic === '>any');
+  });
+}
+
+function concerns({ explanation: { server, input }, applied: { rule } }: Effect, id: number): boolean {
+  const isRefused = REFUSED_VOTE.includes(rule) && input.type === 'message' && input.from === id;
+  return server === id || isRefused || FOR_ANOTHER_SERVER.has(rule);
+}
+
+function ofTarget(effects: Effect[], target: Target): Effect | undefined {
+  const at = (id: number | null) => effects.filter(({ explanation }) => id === null || explanation.server === id);
+  switch (target.kind) {
+    case 'entries': {
+      const isAboutThem = ({ applied }: Effect) => {
+        const [first, last] = indexesOf(applied);
+        return first <= target.last && target.first <= last;
+      };
+      return best(at(target.server).filter(isAboutThem), OF_ENTRIES);
+    }
+    case 'messages':
+      return ofTopic(at(target.from), `>${target.name}`, []);
+    case 'detail':
+      return best(effects, OF_DETAILS[target.name] ?? []);
+    case 'drawing':
+      return best(at(target.to ?? target.server), OF_DETAILS[target.name] ?? []);
+    default:
+      return undefined;
+  }
+}
+
+/** The first and the last entry that a rule was applied to. Both are 0 if it is not about entries. */
+function indexesOf({ rule, values }: Applied): [number, number] {
+  if (values === null) return [0, 0];
+  if (rule === 'truncate') return [values.first, values.last];
+  if (rule === 'advanceCommit') return [values.from + 1, values.to];
+  if (rule === 'appendNew') return [values.matchIndex - values.appended + 1, values.matchIndex];
+  if (rule === 'installSnapshot') return [1, values.lastIncludedIndex];
+  if (rule === 'compact') return [1, values.index];
+  return 'index' in values ? [values.index, values.index] : [0, 0];
+}
