@@ -78,6 +78,26 @@ test('after a click on Write, Space pauses and plays, and writes nothing', async
   }
 });
 
+test.for(['Space', 'Home', 'w'])('once the cluster is off the screen, %s goes to the page', async (key) => {
+  const { page } = await post(block('live') + LONG_TEXT);
+  const element = await ready(page, '#live');
+  await element.locator('[data-do="write"]').click();
+  const state = () => element.evaluate(({ playing, cluster }: RaftPlayground) => [playing, cluster?.history().length]);
+  await expect.poll(state).toEqual([true, 1]);
+  const heard = await page.evaluateHandle(() => {
+    const heard: boolean[] = [];
+    document.addEventListener('keydown', ({ defaultPrevented }) => heard.push(defaultPrevented));
+    scrollTo(0, 1_500);
+    return heard;
+  });
+  await drawn(page);
+  await drawn(page);
+  await page.keyboard.press(key);
+  await expect(heard.jsonValue()).resolves.toEqual([false]);
+  if (key !== 'w') await page.waitForFunction(() => scrollY !== 1_500);
+  await expect(state()).resolves.toEqual([true, 1]);
+});
+
 test('two live clusters affect neither each other nor the address', async () => {
   const { page, problems } = await post(block('first') + block('second'), { reducedMotion: 'reduce' });
   const entries = await page.evaluate(() => history.length);
