@@ -1,13 +1,24 @@
+import type { Intervention } from './cluster/disks.js';
 import type { VoterSet } from './cluster/majority.js';
 import type { ExtraTimeoutCause } from './events/extra-timeouts.js';
 import type { ReadBlock } from './index.js';
 import type { LinkFault } from './reach/reach.js';
 
 /**
- * Why a server does not count towards a majority. `flapping`: its link is down, but will come back; `disk`: its write is
- * pending; `underway`: its reply has not arrived yet.
+ * Why a server does not count towards a majority. `flapping`: its link is down, but will come back; `leads`: it is another
+ * leader of the same term; `disk`: its write is pending; `underway`: its reply has not arrived yet.
  */
-export type Absence = 'crashed' | 'paused' | LinkFault | 'flapping' | 'laterTerm' | 'disk' | 'underway';
+export type Absence =
+  | 'crashed'
+  | Intervention
+  | 'paused'
+  | LinkFault
+  | 'flapping'
+  | 'laterTerm'
+  | 'leads'
+  | 'lostEntries'
+  | 'disk'
+  | 'underway';
 
 export interface Missing {
   server: number;
@@ -44,13 +55,16 @@ export type Finding =
       missing: Missing[];
       isIrreplaceable: boolean;
     }
-  | { kind: 'partitioned'; sides: Side[] }
+  /** If `isSplit`, a forced recovery has left the sides with different voters. */
+  | { kind: 'partitioned'; sides: Side[]; isSplit?: boolean }
   | { kind: 'oneWay'; from: number; to: number }
   /** The highest loss rate between running servers, and the directions that have it. `null` stands for all. */
   | { kind: 'lossy'; permille: number; links: [from: number, to: number][] | null }
   /** Messages that wait for manual delivery. */
   | { kind: 'held'; count: number }
   | { kind: 'pausedLeader'; server: number; term: number }
+  /** Leaders that do not depose each other, each with its own voters. */
+  | { kind: 'rivals'; leaders: { server: number; voters: readonly number[] }[] }
   /** A deposed leader that does not know it yet. */
   | { kind: 'staleLeader'; server: number; term: number; newer: number; newerTerm: number }
   /** A member's term is above the leader's, so its next reply deposes the leader. */

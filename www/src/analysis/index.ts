@@ -1,7 +1,7 @@
 import { STATUS } from '../engine/frame.js';
 import type { EventPayload, Marker, Scenario } from '../engine.js';
 
-export { leaderOf } from '../engine/frame.js';
+export { leaderOf, leadersOf } from '../engine/frame.js';
 /** The types that views receive. No view calls the engine itself. */
 export type {
   Action,

@@ -110,13 +110,19 @@ export const MESSAGE_KIND = {
   readIndexReply: 10,
 } as const;
 
+/** The running servers that act as leader: the highest term first, and within a term the lowest id. */
+export const leadersOf = <Server extends Pick<FrameServer, 'role' | 'status' | 'term'>>(frame: {
+  servers: readonly Server[];
+}): Server[] =>
+  frame.servers
+    .filter(({ role, status }) => role === ROLE.leader && status === STATUS.up)
+    .sort((a, b) => b.term - a.term);
+
 /** The running leader with the highest term. */
 export function leaderOf<Server extends { role: number; status: number; term: number }>(frame: {
   servers: readonly Server[];
 }): Server | undefined {
-  return frame.servers
-    .filter(({ role, status }) => role === ROLE.leader && status === STATUS.up)
-    .sort((a, b) => b.term - a.term)[0];
+  return leadersOf(frame)[0];
 }
 
 class Reader<N extends readonly string[]> {

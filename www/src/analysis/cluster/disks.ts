@@ -3,7 +3,7 @@
 import { STATUS } from '../../engine/frame.js';
 import type { RunState } from '../../engine/run.js';
 import { latestEvents } from '../events/latest-events.js';
-import type { FrameServer } from '../index.js';
+import type { EventView, FrameServer } from '../index.js';
 
 export type Intervention = 'wiped' | 'forced';
 
@@ -14,12 +14,24 @@ export interface DiskFacts {
   slowDiskMs?: number;
 }
 
-export function readDisk(run: RunState, { id, status, diskLatencyMs }: FrameServer): DiskFacts {
+export type Reset = Extract<EventView, { kind: Intervention }>;
+
+/** The latest wipe or forced recovery. By default, that of any server and of either kind. */
+export function lastReset(
+  run: RunState,
+  { server = 0, kind }: { server?: number; kind?: Intervention } = {},
+): Reset | undefined {
+  return latestEvents(run, { ...(server > 0 && { server }), kinds: kind ? [kind] : ['wiped', 'forced'] })[0] as
+    | Reset
+    | undefined;
+}
+
+export function readDisk(run: RunState, { id: server, status, diskLatencyMs }: FrameServer): DiskFacts {
   const { latencyMs = 0, maxLatencyMs = 0 } = run.experiment.cluster.disk ?? {};
-  const [stop] =
-    status === STATUS.crashed ? latestEvents(run, { server: id, kinds: ['crashed', 'wiped', 'forced'] }) : [];
+  const reset = status === STATUS.crashed && lastReset(run, { server });
+  const [restart] = reset ? latestEvents(run, { server, kinds: ['restarted'] }) : [];
   return {
-    ...((stop?.kind === 'wiped' || stop?.kind === 'forced') && { intervention: stop.kind }),
+    ...(reset && reset.id > (restart?.id ?? -1) && { intervention: reset.kind }),
     ...(diskLatencyMs > Math.max(latencyMs, maxLatencyMs) && { slowDiskMs: diskLatencyMs }),
   };
 }

@@ -3,6 +3,7 @@
 import { MEMBER, STATUS } from '../../engine/frame.js';
 import type { RunState } from '../../engine/run.js';
 import { type Frame, type FrameServer, isSpare } from '../index.js';
+import { logHas } from '../logs/log-has.js';
 import type { Membership } from '../ring-facts.js';
 import {
   type Configuration,
@@ -58,7 +59,7 @@ export const drawnServers = (frame: Frame, membership?: ClusterMembership): Fram
 /** `indexes` may be those of a later step. */
 export function readMembership(run: RunState, indexes = configurationIndexes(run)): ClusterMembership {
   const { servers: all } = run.frame();
-  const leftOut = indexes.length > 0 ? leftOutByForce(run, indexes) : [];
+  const leftOut = indexes.length > 0 ? leftOutByForce(run) : [];
   const isUp = (id: number) => all[id - 1]?.status !== STATUS.crashed;
   const { servers, agreed, latest } = readConfigurations(run, indexes, leftOut);
   const statuses = all.map((server, i): MemberStatus => {
@@ -102,12 +103,13 @@ function readConfigurations(
   const included = frame.servers.filter(({ id }) => !leftOut.includes(id));
   const newest = newestServer(included) as FrameServer;
   const latest = views[newest.id - 1]?.configuration ?? initial;
+  // Within a snapshot, only the entries of its last term are certain. `holding` knows more, but a recorded figure lacks it.
+  const isInNewest = (entry: StoredConfiguration) =>
+    logHas(run, newest.id, entry) ?? entry.term === run.log(newest.id, 1, 0).lastIncludedTerm;
   // An entry that the newest log lacks adds and removes nobody, unless it is committed.
   const all = included
     .flatMap(({ id, commitIndex }) =>
-      (logs[id - 1] ?? []).filter(
-        (entry, at) => at === 0 || entry.index <= commitIndex || hasEntry(run, newest, entry),
-      ),
+      (logs[id - 1] ?? []).filter((entry, at) => at === 0 || entry.index <= commitIndex || isInNewest(entry)),
     )
     .sort(byPosition);
   // A snapshot holds only what is committed.
@@ -157,12 +159,6 @@ function readConfigurations(
     return { ...status, member, exit: isLeaving ? 'leaving' : null, behind };
   });
   return { servers, agreed, latest };
-}
-
-/** Whether a server certainly has this entry. Within a snapshot, that is known only for entries of its last term. */
-function hasEntry(run: RunState, { id }: FrameServer, { index, term }: StoredConfiguration): boolean {
-  const log = run.log(id, index, 1);
-  return term === (index <= log.lastIncludedIndex ? log.lastIncludedTerm : log.entries[0]?.term);
 }
 
 /** The configuration that the frame gives. It can be that of an old leader. */

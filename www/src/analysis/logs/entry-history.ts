@@ -2,14 +2,12 @@
 
 import type { Run } from '../../engine/run.js';
 import type { EventView, LogEntryView, LogWindow } from '../index.js';
+import { isSameEntry } from './log-has.js';
 
 type Event<K> = Extract<EventView, { kind: K }>;
 
 /** After a violation, servers may have committed different entries at one index. This many commits of it are compared. */
 const MAX_COMMITS = 16;
-
-export const isSameEntry = (a: LogEntryView | undefined, b: LogEntryView): boolean =>
-  a?.term === b.term && a.text === b.text;
 
 /** The commits and truncations of a run. They come from its events, so nothing here assumes that Raft's rules are on. */
 export class EntryHistory {

@@ -1,18 +1,12 @@
 // What becomes of the entries of writes, and of logs as a whole: commits, removals and snapshots.
 
-import type { Run, RunState } from '../../engine/run.js';
+import type { Run } from '../../engine/run.js';
 import { stateAt } from '../events/step-events.js';
-import { entryIn } from '../logs/entry-history.js';
-import type { Emit, EntryId, Handlers, Leaders, ReadEvent, WriteEntry } from './types.js';
+import { type EntryId, logHas } from '../logs/log-has.js';
+import type { Emit, Handlers, Leaders, ReadEvent, WriteEntry } from './types.js';
 
 /** This many of the latest committed entries are watched for a removal. */
 const WATCHED_COMMITS = 64;
-
-/** Whether a server's log has an entry. `undefined` if a snapshot covers its index. */
-export function logHas(state: RunState, server: number, { index, term }: EntryId): boolean | undefined {
-  if (index <= (state.frame().servers[server - 1]?.lastIncludedIndex ?? 0)) return undefined;
-  return entryIn(state, server, index)?.term === term;
-}
 
 /** `committedTerm` is the highest term of a committed entry before the first event. */
 export function readEntries(

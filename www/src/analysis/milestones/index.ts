@@ -1,6 +1,6 @@
 // Reads a run's milestones from its events. Every sentence of a move, a button or a post about the past comes from here.
 //
-// An entry is identified by its index and term, and belongs to the request whose event caused it. For a move, reading starts
+// An entry is identified by its index, term and text, and belongs to the request whose event caused it. For a move, reading starts
 // 2,000 to 4,000 steps before it, so its caption does not mention older requests.
 
 import { ROLE, STATUS } from '../../engine/frame.js';
@@ -13,7 +13,6 @@ import { readLeadership } from './leadership.js';
 import { readRequests } from './requests.js';
 import type { Emit, Handlers, Leaders, Milestone, MilestoneType, ReadEvent } from './types.js';
 
-export { logHas } from './entries.js';
 export { hasLeases, isWrite } from './requests.js';
 export type { Call, LostElectionCause, Milestone, MilestoneType, Reply, StepDown, WriteEntry } from './types.js';
 

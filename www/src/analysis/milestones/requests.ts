@@ -1,7 +1,9 @@
 // Clients' requests: which entry each write became, how each read was served, and what the client was told.
 
 import type { Run } from '../../engine/run.js';
+import { stateAt } from '../events/step-events.js';
 import type { OperationView } from '../index.js';
+import { entryIn } from '../logs/entry-history.js';
 import type { Call, Emit, Handlers, Leaders, ReadEvent, ReadPath, Reply, WriteEntry } from './types.js';
 
 interface Request {
@@ -111,12 +113,12 @@ export function readRequests(
       else if (request) request.refusal = refusal;
     },
     readsConfirmed: ({ server, cause }) => hasReadIndex && attempts.get(cause)?.paths.set(server, 'lease'),
-    entriesAppended({ server, cause, data: { last: index, term } }) {
+    entriesAppended({ step, server, cause, data: { last: index, term } }) {
       const request = attempts.get(cause);
       if (!request || !isWrite(request.call) || !leaders.has(server)) return;
       attempts.delete(cause);
       request.author = server;
-      track({ call: request.call, server, index, term });
+      track({ call: request.call, server, index, term, text: entryIn(stateAt(run, step), server, index)?.text });
     },
     returned({ data }) {
       const request = requests.get(data.operation);

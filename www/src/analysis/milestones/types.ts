@@ -1,5 +1,6 @@
 import type { EventData, Refusal, VoteDenial } from '../../engine/catalog/types.js';
 import type { EventView, OperationView } from '../index.js';
+import type { EntryId } from '../logs/log-has.js';
 
 /** A fact about the past of a run. It never changes, and depends on nothing after its step. */
 export type Milestone<T extends MilestoneType = MilestoneType> = {
@@ -77,11 +78,6 @@ export interface Reply {
 }
 
 export type ReadPath = 'local' | 'lease' | 'heartbeats' | 'viaLeader';
-
-export interface EntryId {
-  index: number;
-  term: number;
-}
 
 /** `server` is the leader that appended the entry. */
 export interface WriteEntry extends EntryId {

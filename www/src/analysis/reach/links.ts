@@ -1,6 +1,6 @@
 // Which links carry messages. It is separate from `Reach`, which a recorded figure must not download.
 
-import { STATUS } from '../../engine/frame.js';
+import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Frame, FrameServer } from '../index.js';
 
 export type LinkTest = (from: number, to: number) => boolean;
@@ -11,9 +11,14 @@ export const carriesMessages = (frame: Frame, from: number, to: number): boolean
 /** Like `carriesMessages`, but a held link counts, because the user can deliver its messages. */
 export const isUncut = (frame: Frame, from: number, to: number): boolean => from === to || !frame.cut(from, to);
 
-/** Whether a server gets a leader's messages, accepts their term, and can answer. */
+/** Whether a server takes entries from a leader. One in a later term does not, and nor does another leader of the same term. */
+export const accepts = (server: FrameServer, leader: FrameServer): boolean =>
+  server.term < leader.term ||
+  (server.term === leader.term && (server.role !== ROLE.leader || server.id === leader.id));
+
+/** Whether a server gets a leader's messages, accepts them, and can answer. */
 export function canFollow(frame: Frame, carries: LinkTest, leader: FrameServer, id: number): boolean {
   const server = frame.servers[id - 1];
-  if (server?.status !== STATUS.up || server.term > leader.term) return false;
+  if (server?.status !== STATUS.up || !accepts(server, leader)) return false;
   return carries(leader.id, id) && carries(id, leader.id);
 }

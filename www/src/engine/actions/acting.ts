@@ -6,13 +6,17 @@ import * as is from '../arguments.js';
 import { Client } from '../client.js';
 import { refuseExtra, refuseSecondServer, refuseTwoEnds } from '../extra-arguments.js';
 import { withHint } from '../failure.js';
+import type { Frame } from '../frame.js';
 import type { ActOutcome } from '../outcome.js';
 import { type MessageRef, messageSelector, type ServerRef, serverId } from '../references.js';
+import { toLeader } from './to-leader.js';
 
 /** A method for each common action that does not depend on the cluster's state. */
 export abstract class Acting {
   /** Applies any action of the scenario format. At a past step, this starts a new branch and keeps the old one. */
   abstract act(action: Action): ActOutcome;
+
+  abstract frame(): Frame;
 
   /** Delivers a message now, even if it is held. Throws `serverCrashed` if its receiver is crashed. */
   deliver(message: MessageRef): ActOutcome {
@@ -155,9 +159,10 @@ export abstract class Acting {
     return this.act({ type: 'snapshot', server: serverId(server) });
   }
 
-  /** Transfers leadership to `target`. If the leader declines, `outcome.refused` says why. */
+  /** Asks the server that `leader()` returns, or `server`, to transfer leadership to `target`. If it declines, `outcome.refused` says why. */
   transferLeadership(target: ServerRef, options: { server?: number } = {}): ActOutcome {
-    return this.act({ type: 'transferLeadership', target: serverId(target), ...shapes.at(options) });
+    const request: Action = { type: 'transferLeadership', target: serverId(target), ...shapes.at(options) };
+    return this.act(toLeader(this.frame(), request));
   }
 
   /** Switches a rule on or off. */

@@ -5,14 +5,14 @@ import * as shapes from '../argument-checks.js';
 import * as is from '../arguments.js';
 import type { Cluster } from '../cluster.js';
 import { withHint } from '../failure.js';
-import { ROLE } from '../frame.js';
 import type { ActOutcome } from '../outcome.js';
 import { type ServerRef, serverId } from '../references.js';
+import { toLeader } from './to-leader.js';
 
 export function changeMembership(cluster: Cluster, change: Membership, options: { server?: number }): ActOutcome {
   try {
     const request = withLearners(cluster, { ...is.plain(change, 'change'), ...shapes.at(options) });
-    return cluster.act({ ...request, type: 'changeMembership' } as Action);
+    return cluster.act(toLeader(cluster.frame(), { ...request, type: 'changeMembership' } as Action));
   } catch (error) {
     const hint = 'Only a spare can join: create the cluster with `spares`, as in { servers: 3, spares: 1 }';
     throw withHint(error, 'noSuchServer', hint);
@@ -27,7 +27,5 @@ function withLearners(cluster: Cluster, request: Record<string, unknown>): Recor
   if (asked === null) return request;
   const promoted = voters.map(serverId);
   const staying = cluster.inspect(asked).configuration.learners.filter((id) => !promoted.includes(id));
-  // A request without a server may reach a deposed leader, which may have other learners.
-  const hasRival = cluster.frame().servers.filter(({ role }) => role === ROLE.leader).length > 1;
-  return { ...request, learners: staying, ...(hasRival && { server: asked }) };
+  return { ...request, learners: staying };
 }

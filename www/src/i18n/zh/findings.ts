@@ -31,7 +31,7 @@ export function findingInChinese(found: Finding): string {
     case 'minorityLeader':
       return `Leader S${found.leader} ${amongVoters(found.of)}凑不齐多数派：现有 ${found.have}，需要 ${found.need}，缺少 ${missing(found.missing)}。${found.isIrreplaceable ? '其他节点也无法取代它：它不会退位，仍能收到它心跳的节点又拒绝投票。' : ''}`;
     case 'partitioned':
-      return `存在网络分区：${found.sides.map(({ servers, enough }) => `${list(servers)}${enough ? '（多数派）' : '（不足多数派）'}`).join('；')}。`;
+      return `存在网络分区：${found.sides.map(({ servers, enough }) => `${list(servers)}（${enough ? `${found.isSplit ? '按自己的成员配置构成' : ''}多数派` : '不足多数派'}）`).join('；')}。`;
     case 'oneWay':
       return `从 S${found.from} 到 S${found.to} 的链路被单向切断。`;
     case 'lossy':
@@ -40,6 +40,8 @@ export function findingInChinese(found: Finding): string {
       return `传输中的 ${found.count} 条消息都已暂扣，等待手动投递。`;
     case 'pausedLeader':
       return `任期 ${found.term} 的 Leader S${found.server} 已暂停，不再发送心跳，Follower 将会选举超时。`;
+    case 'rivals':
+      return rivals(found.leaders);
     case 'staleLeader':
       return `S${found.server} 仍自认为是任期 ${found.term} 的 Leader，但 S${found.newer} 已是任期 ${found.newerTerm} 的 Leader。`;
     case 'laterTerm':
@@ -71,6 +73,14 @@ export function findingInChinese(found: Finding): string {
   }
 }
 
+function rivals(leaders: Extract<Finding, { kind: 'rivals' }>['leaders']): string {
+  const names = (ids: readonly number[]) => ids.map((id) => `S${id}`).join('、');
+  const counts = leaders.map(({ server, voters }) =>
+    `${voters}` === `${server}` ? `S${server} 的投票成员只有它自己` : `S${server} 的投票成员是 ${names(voters)}`,
+  );
+  return `${names(leaders.map(({ server }) => server))} 都是 Leader。${counts.join('；')}。`;
+}
+
 function awaited({ awaits }: UnknownCommit): string {
   if (awaits === 'newEntry') return '它要先提交一个本任期的条目，而目前还没有这样的条目。';
   return awaits === null ? '' : `它要先提交本任期的条目 ${awaits}。`;
@@ -82,12 +92,16 @@ function links(ends: readonly [number, number][]): string {
 
 const WHY: Record<Absence, string> = {
   crashed: '已宕机',
+  wiped: '已停止并清空磁盘',
+  forced: '因强制恢复而停止',
   paused: '已暂停',
   cut: '不可达',
   flapping: '链路抖动',
   held: '链路已暂扣',
   lost: '消息全部丢失',
   laterTerm: '任期更高',
+  leads: '也是 Leader',
+  lostEntries: '日志条目已丢失',
   disk: '正在写盘',
   underway: '尚未响应',
 };

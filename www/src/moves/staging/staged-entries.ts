@@ -3,7 +3,7 @@
 import { stateAt } from '../../analysis/events/step-events.js';
 import type { LogEntryView } from '../../analysis/index.js';
 import { entryIn } from '../../analysis/logs/entry-history.js';
-import { logHas } from '../../analysis/milestones/index.js';
+import { logHas } from '../../analysis/logs/log-has.js';
 import type { Tally } from '../../analysis/reach/connectivity.js';
 import { Reach } from '../../analysis/reach/reach.js';
 import type { RecordedMove } from '../../analysis/staging-move.js';

@@ -58,7 +58,7 @@ test('a wiped follower is not said to be catching up', async () => {
 test('the servers that a forced recovery left out are said to use the old voters', async () => {
   const force: Action = { type: 'force', servers: [1] };
   expect(move(await after(crash(3), crash(4), crash(5)), force)(0)).toBe(
-    'Too few of the forced voters are running, and S2 still uses the old voters.',
+    'Restart S1 to complete the recovery. Too few of the forced voters are running, and S2 still uses the old voters.',
   );
   const recovered = await after(...[2, 3, 4, 5].map(crash), force, { type: 'restart', server: 1 });
   expect(move(recovered, { type: 'restart', server: 2 })(0)).toBe(

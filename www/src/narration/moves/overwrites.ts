@@ -3,7 +3,7 @@
 import { stateAt } from '../../analysis/events/step-events.js';
 import type { EventView } from '../../analysis/index.js';
 import { entryIn } from '../../analysis/logs/entry-history.js';
-import { logHas } from '../../analysis/milestones/index.js';
+import { holding } from '../../analysis/logs/holding.js';
 import { Reach } from '../../analysis/reach/reach.js';
 import type { Run } from '../../engine/run.js';
 import type { UserMove } from '../../moves/user-move.js';
@@ -61,9 +61,10 @@ function readTruncation(run: Run, event: TruncationEvent): Truncation {
   const server = event.server ?? 0;
   const index = event.data.first;
   const leader = stateAt(run, event.step).frame().servers[server - 1]?.leader ?? 0;
-  const state = stateAt(run, event.step - 1);
-  const term = entryIn(state, server, index)?.term ?? 0;
-  const holders = state.frame().servers.filter(({ id }) => logHas(state, id, { index, term }));
-  const { have, total } = new Reach(run, state).tally(holders);
+  const step = event.step - 1;
+  const entry = entryIn(stateAt(run, step), server, index) ?? { index, term: 0 };
+  const { term } = entry;
+  const holders = run.frame().servers.filter(({ id }) => holding(run, id, entry, { step }) === 'onDisk');
+  const { have, total } = new Reach(run, stateAt(run, step), { about: server }).tally(holders);
   return { server, leader, index, term, wasOnMajority: 2 * have > total };
 }

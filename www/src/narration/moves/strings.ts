@@ -77,6 +77,7 @@ export const en = {
   partition: (servers: string) => `You cut off ${servers}.`,
   split: 'You split the network.',
   heal: 'You healed the network.',
+  reconnect: (server: string) => `You reconnected ${server}.`,
   snapshot: 'You asked for a snapshot.',
   add: (server: string) => `You asked to add ${server}.`,
   addLearner: (server: string) => `You asked to add ${server} as a learner.`,
@@ -119,6 +120,7 @@ export const en = {
     `${server} reaches ${tally.have > 0 ? 'only ' : ''}${outOf(tally.have, tally)}, and ${needed(tally)}.`,
   restartSome: ({ have, need, total }: Tally) =>
     total === 1 ? 'Restart it.' : `Restart ${spellOut(need - have)} ${have > 0 ? 'more' : 'of them'}.`,
+  restartForced: (servers: string) => `Restart ${servers} to complete the recovery.`,
   pressHeal: 'Press Heal.',
 
   othersWait: 'The others wait for a heartbeat.',
@@ -158,7 +160,8 @@ export const en = {
     `${leader} still thinks it leads, but ${servers} ${count === 1 ? 'has' : 'have'} moved on to a later election.`,
   deposed: (server: string) => `${server} still thinks it leads.`,
   withoutMajority: (server: string) => `${server} still thinks it leads, but has no majority.`,
-  twoLeaders: (servers: string) => `${servers} both lead, and each can confirm writes without the other.`,
+  twoLeaders: (servers: string, count: number) =>
+    `${capitalise(servers, count)} ${count === 2 ? 'both' : 'all'} lead, and each can confirm writes without the ${count === 2 ? 'other' : 'others'}.`,
   /** Only a post gives the cause. */
   stepsDown: (server: string, _cause: StepDown, _name: (id: number) => string) => `${server} steps down.`,
   unreached: (servers: string, leader: string) => `The leader, ${leader}, cannot reach ${servers}.`,
@@ -197,6 +200,7 @@ export const en = {
   removed: (servers: string, count: number) => `${capitalise(servers, count)} ${count === 1 ? 'is' : 'are'} removed.`,
   needs: (tally: Tally) => `A write now needs ${outOf(tally.need, tally)}.`,
   changeOpen: 'The change is not complete yet.',
+  changeEnded: 'That ends the change of members, which can no longer be completed.',
   bothMajorities: (tally: Tally) =>
     `A write needs ${isMajority(tally) ? 'a majority' : 'half'} of the old voters and of the new ones.`,
   unaware: (servers: string, count: number) =>
@@ -205,6 +209,13 @@ export const en = {
       : `${capitalise(servers, count)} do not know that they were removed, and ask for votes.`,
 
   copies: copies.en,
+  copiesAmong: (owner: string, { have, total, of }: Tally) => {
+    const noun = NOUNS[of === 'servers' ? 'voters' : of];
+    if (total === 1) return `${owner}’s only ${noun} has ${have === 1 ? 'a copy' : 'no copy yet'}.`;
+    return `${have} of ${owner}’s ${total} ${noun}s ${have === 1 ? 'has' : 'have'} a copy.`;
+  },
+  stillWriting: (servers: string, count: number) =>
+    `${capitalise(servers, count)} ${count === 1 ? 'is' : 'are'} still writing it.`,
   hadNoLeader: 'There was no leader yet.',
   didNotLead: (server: string) => `${server} was not the leader.`,
   wasDown: (server: string) => `${server} was down.`,
@@ -294,6 +305,7 @@ export const zh: typeof en = {
   partition: (servers) => z`你隔离了 ${servers}。`,
   split: '你制造了网络分区。',
   heal: '你恢复了网络。',
+  reconnect: (server) => z`你恢复了 ${server} 的网络连接。`,
   snapshot: '你请求生成快照。',
   add: (server) => z`你请求添加 ${server}。`,
   addLearner: (server) => z`你请求把 ${server} 添加为 Learner。`,
@@ -329,6 +341,7 @@ export const zh: typeof en = {
   reachesTooFew: (server, tally) => z`${server} 能连通 ${totalZh(tally)}中的 ${tally.have} 个，${neededZh(tally)}。`,
   restartSome: ({ have, need, total }) =>
     total === 1 ? '请重启它。' : `请${have > 0 ? '再' : ''}重启 ${need - have} 个。`,
+  restartForced: (servers) => z`请重启 ${servers} 以完成恢复。`,
   pressHeal: '请按“恢复网络”。',
 
   othersWait: '其他节点还在等心跳。',
@@ -387,10 +400,17 @@ export const zh: typeof en = {
   removed: (servers) => z`${servers} 已被移除。`,
   needs: (tally) => `现在写入需要 ${totalZh(tally)}中的 ${tally.need} 个。`,
   changeOpen: '这次变更还没有完成。',
+  changeEnded: '进行中的成员变更因此无法完成，已经终止。',
   bothMajorities: (tally) => `写入需要新旧两组投票成员各自的${isMajority(tally) ? '多数派' : '半数'}。`,
   unaware: (servers) => z`${servers} 不知道自己已被移除，还在请求投票。`,
 
   copies: copies.zh,
+  copiesAmong: (owner, { have, total, of }) => {
+    const noun = NOUNS_ZH[of === 'servers' ? 'voters' : of];
+    if (total === 1) return z`${owner} 唯一的${noun}${have === 1 ? '已' : '尚未'}保存副本。`;
+    return z`${owner} 的 ${total} 个${noun}中有 ${have} 个保存了副本。`;
+  },
+  stillWriting: (servers) => z`${servers} 还在写盘。`,
   hadNoLeader: '当时还没有 Leader。',
   didNotLead: (server) => z`${server} 当时不是 Leader。`,
   wasDown: (server) => z`${server} 当时没有运行。`,

@@ -7,8 +7,9 @@ import type { Cluster } from '../../engine.js';
 import type { Strings } from '../../i18n/index.js';
 import { namesIn } from '../../i18n/named.js';
 import { stagingLabels } from '../../i18n/staging.js';
+import { leadingReconnection } from '../../moves/reconnection.js';
 import { z } from '../phrases/chinese.js';
-import { describeAction, describeCluster, type Narration } from './narrate.js';
+import { describeActions, describeCluster, type Narration } from './narrate.js';
 import { Situation } from './situation.js';
 
 const en = {
@@ -38,10 +39,21 @@ export function narrateTakenBack(run: Cluster, branch: number | undefined, t: St
   const [first] = run.at(step + 1, branch).events({ since: events, limit: 1 });
   if (first?.kind !== 'acted') return null;
   const now = new Situation(run, { step, actions: [] }, t);
-  return { ...describeCluster(run, t), move: nameMove(now, first.data, t) };
+  return { ...describeCluster(run, t), move: nameMove(now, first.data, reconnectionOn(run, branch), t) };
 }
 
-function nameMove(now: Situation, action: Action, t: Strings): string {
+/** The actions of Reconnect, if `branch` goes on with those. */
+function reconnectionOn(run: Cluster, branch: number): Action[] | undefined {
+  const { step, events, servers } = run.frame().header;
+  const { headStep = step } = run.branches().find(({ id }) => id === branch) ?? {};
+  const next = run.at(Math.min(headStep, step + servers - 1), branch).events({ since: events });
+  return leadingReconnection(
+    next.flatMap(({ kind, data }) => (kind === 'acted' ? data : [])),
+    servers,
+  );
+}
+
+function nameMove(now: Situation, action: Action, reconnection: Action[] | undefined, t: Strings): string {
   const words = { en, zh }[now.language];
   const labels = stagingLabels(t);
   if (action.type === 'clientWrite')
@@ -50,7 +62,8 @@ function nameMove(now: Situation, action: Action, t: Strings): string {
   const staging = readMoveNote(action);
   if (staging) return words.chose(namesIn(labels.name(staging.move), t));
   const goal = readGoalNote(action);
-  const sentence = goal === null ? labels.asked(goal) : describeAction(now, goal ? askedBy(goal) : action);
+  const sentence =
+    goal === null ? labels.asked(goal) : describeActions(now, reconnection ?? [goal ? askedBy(goal) : action]);
   if (sentence) return words.did(sentence);
   return words.other(t.happened({ kind: 'acted', server: null, data: action } as EventView));
 }

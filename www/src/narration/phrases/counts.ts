@@ -22,9 +22,8 @@ export const joinSentences = (sentences: readonly string[], space: string): stri
   sentences
     .map((sentence, i) =>
       /\d\.$/.test(sentences[i - 1] ?? '')
-        ? sentence.replace(
-            /^(\d+) of (\d+)/,
-            (_, have, total) => `${capitalize(spellOut(+have))} of ${spellOut(+total)}`,
+        ? sentence.replace(/^(\d+) of (\d+ |.+?’s \d+ )/, (count) =>
+            capitalize(count.replace(/(?<=^| )\d+(?= )/g, (number) => spellOut(+number))),
           )
         : sentence,
     )
@@ -45,7 +44,7 @@ export const listServers = {
 export const capitalise = (servers: string, count: number): string =>
   count > MAX_NAMES ? capitalize(servers) : servers;
 
-const isAlone = ({ total, of }: Tally): boolean => total === 1 && of === 'servers';
+const isAlone = ({ have, total, of }: Tally): boolean => have === 1 && total === 1 && of === 'servers';
 
 export const copies = {
   en: (tally: Tally): string =>

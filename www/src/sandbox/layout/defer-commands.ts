@@ -4,6 +4,7 @@ import type { Store } from '../../store/store.js';
 
 const STEPPING: readonly Command['name'][] = [
   'act',
+  'reconnect',
   'stagingMove',
   'stepOnce',
   'stepToChange',

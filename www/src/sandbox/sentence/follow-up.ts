@@ -1,6 +1,7 @@
 import { recentOperations } from '../../analysis/clients/requests.js';
 import { leaderOf, type Marker } from '../../analysis/index.js';
-import { entryHistory, entryIn } from '../../analysis/logs/entry-history.js';
+import { entryHistory } from '../../analysis/logs/entry-history.js';
+import { logHas } from '../../analysis/logs/log-has.js';
 import type { Run } from '../../engine/run.js';
 import type { Strings } from '../../i18n/index.js';
 
@@ -19,5 +20,5 @@ export function followUp(run: Run, markers: readonly Marker[], t: Strings): stri
   const history = entryHistory(run);
   const commit = history.commits.findLast(({ server }) => server === other.server);
   const entry = commit && history.entryAt(commit.step, other.server, commit.data.to);
-  return entry && entryIn(run, leader.id, entry.index)?.term === entry.term ? t.toolbar.survived : '';
+  return entry && logHas(run, leader.id, entry) ? t.toolbar.survived : '';
 }

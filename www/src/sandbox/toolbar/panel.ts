@@ -2,8 +2,9 @@ import { untracked } from '@preact/signals-core';
 import { html, render, type TemplateResult } from 'lit';
 import { nextWrite, type Write } from '../../analysis/clients/next-write.js';
 import { differences, type Preset } from '../../analysis/cluster/presets.js';
-import { appearance, leaderOf } from '../../analysis/index.js';
+import { leaderOf } from '../../analysis/index.js';
 import type { Sheet } from '../../analysis/sandbox.js';
+import { contestedLeader } from '../../engine/actions/to-leader.js';
 import type { Cluster } from '../../engine.js';
 import { type Strings, withPanelWords } from '../../i18n/index.js';
 import { stagingLabels } from '../../i18n/staging.js';
@@ -201,17 +202,16 @@ export function mount(context: PanelContext<Strings>): Panel {
     typed.follow(lastRequest, openSheet() === 'request');
     if (typed.write !== untracked(() => store.state.typedWrite)) store.set({ typedWrite: typed.write });
     const next = nextWrite(cluster, typed.write);
-    // Of two leaders, the engine chooses the one that the first server follows. Stored runs depend on that, so the page names the newer.
-    const hasRivals = frame.servers.filter((one) => appearance(one) === 'leader').length > 1;
+    const contested = contestedLeader(frame);
     client.update({
       frame,
       known: clients,
       last: lastRequest,
       next,
       typed: typed.write,
-      leader: hasRivals ? (leaderOf(frame)?.id ?? 0) : 0,
+      leader: contested ?? 0,
       // With two leaders, client A is left for a write to the older one, whichever is sent first.
-      sender: (operation, preferred) => idleClient(cluster, operation, hasRivals ? 'C' : preferred),
+      sender: (operation, preferred) => idleClient(cluster, operation, contested ? 'C' : preferred),
     });
     draw(cluster, next);
     if (picked) partition.update(frame, picked);

@@ -18,6 +18,8 @@ import type { ShareCommand } from './share-command.js';
 /** Every command that a view or a key can dispatch, with the type of its argument. */
 export interface Commands {
   act: Action;
+  /** Mends all links of a server. */
+  reconnect: number;
   /** Make leader, Replicate only here or Split vote. With `crashesLeader`, an ordinary crash precedes the move. */
   stagingMove: StagingMove & { crashesLeader?: boolean };
   select: Selection;

@@ -1,9 +1,11 @@
 import { differences, SPARES } from '../../analysis/cluster/presets.js';
 import { type Action, isSpare } from '../../analysis/index.js';
 import { goalNote, type MembershipGoal } from '../../analysis/membership-request.js';
+import { toLeader } from '../../engine/actions/to-leader.js';
 import type { Run, RunWith } from '../../engine/run.js';
 import { MAX_SERVERS } from '../../engine.js';
 import { withAllWords, withPanelWords } from '../../i18n/index.js';
+import { reconnection } from '../../moves/reconnection.js';
 import { stepOnce } from '../live/stepping.js';
 import { redo, undo } from '../live/undo.js';
 import {
@@ -32,7 +34,10 @@ const onCluster = <Detail>(handle: (context: Context, detail: Detail) => void) =
 export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<Commands[K]> } = {
   ...PLAYBACK_COMMANDS,
   stepOnce: onRun(stepOnce),
-  act: needing('act', (context, action) => act(context, [action])),
+  act: needing('act', (context, action) => act(context, [toLeader(context.run.frame(), action)])),
+  reconnect: needing('act', (context, server) =>
+    act(context, reconnection(server, context.run.frame().header.servers)),
+  ),
   traffic: onCluster(({ store, run }, traffic) => {
     store.set({ traffic });
     if (!traffic) return;

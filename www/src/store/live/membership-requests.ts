@@ -1,14 +1,16 @@
 // Reads from a run which membership change the user has asked for. Nothing is kept beside the run, so Undo, Rewind,
 // branches, reloads and links need no code of their own for it.
 
+import { isFault } from '../../analysis/action-kinds.js';
 import {
   type Configuration,
   configurationIndexes,
   initialConfiguration,
   storedConfigurations,
 } from '../../analysis/cluster/configurations.js';
+import { lastReset } from '../../analysis/cluster/disks.js';
 import { eventsOfStep } from '../../analysis/events/step-events.js';
-import type { Marker } from '../../analysis/index.js';
+import { type Action, leaderOf, type Marker } from '../../analysis/index.js';
 import {
   type MembershipAction,
   type MembershipGoal,
@@ -25,13 +27,16 @@ import { onBranch, type StoredGoal } from './stored-goals.js';
 /** A step that concerns the user's goal. */
 export interface GoalStep {
   step: number;
-  /** What is asked for from this step on. It stays after it has been reached. */
+  /** What is asked for from this step on. It may stay after it has been reached. */
   goal: MembershipGoal | null;
-  /** `press`: a note. `request`: an action that carries out the goal. `other`: anything else that may change the goal. */
-  kind: 'press' | 'request' | 'other';
+  /**
+   * `press`: a note. `request`: an action that carries out the goal. `failure`: one after which it can never be
+   * reached. `other`: anything else that may change the goal.
+   */
+  kind: 'press' | 'request' | 'failure' | 'other';
 }
 
-/** What became of a membership action that serves no goal. */
+/** What became of an action that serves no goal. */
 interface Outcome {
   isRefused: boolean;
   /** The configurations in effect just before it. */
@@ -74,7 +79,8 @@ export function goalSteps(cluster: Cluster, stored = NO_STORED_GOALS): readonly 
 type Acted = Marker & { event: 'acted' };
 
 const isRelevant = (marker: Marker): marker is Acted =>
-  marker.event === 'acted' && (marker.data.type === 'changeMembership' || marker.data.type === 'note');
+  marker.event === 'acted' &&
+  (marker.data.type === 'changeMembership' || marker.data.type === 'note' || isFault(marker.data));
 
 function readStep(cluster: Cluster, marker: Acted, goal: MembershipGoal | null): GoalStep | undefined {
   const { step, data: action } = marker;
@@ -83,11 +89,25 @@ function readStep(cluster: Cluster, marker: Acted, goal: MembershipGoal | null):
     if (servesGoal(action, goal)) return { step, goal, kind: 'request' };
     return { step, goal: amend(goal, action, outcomeOf(cluster, marker)), kind: 'other' };
   }
+  if (isFault(action)) {
+    if (!goal) return undefined;
+    const { before } = outcomeOf(cluster, marker);
+    // A fault may bring up the leader of another cluster, which must not be asked for the same.
+    if (isReached(goal, before)) return { step, goal: null, kind: 'other' };
+    return defeats(action, goal, before) ? { step, goal: null, kind: 'failure' } : undefined;
+  }
   const asked = readGoalNote(action);
   if (asked === undefined || asked?.voters.some((id) => id > cluster.frame().header.servers)) return undefined;
   // A script that was recorded in the Sandbox has the requests too.
   return isScripted(cluster, marker) ? undefined : { step, goal: asked, kind: 'press' };
 }
+
+/** A forced recovery replaces the members, and a leader does not send a wiped learner the entries that it has acknowledged. */
+const defeats = (action: Action, { voters }: MembershipGoal, before: readonly Configuration[]): boolean =>
+  action.type === 'force' ||
+  (action.type === 'wipe' &&
+    voters.includes(action.server) &&
+    Boolean(before.at(-1)?.learners.includes(action.server)));
 
 /** A later action takes precedence over a goal, whether it comes from Remove, the inspector, the console or a script. */
 function amend(goal: MembershipGoal, action: MembershipAction, { isRefused, before }: Outcome): MembershipGoal | null {
@@ -105,12 +125,16 @@ function amend(goal: MembershipGoal, action: MembershipAction, { isRefused, befo
 const isReached = (goal: MembershipGoal, configurations: readonly Configuration[]): boolean =>
   configurations.every(({ voters }) => meetsGoal(voters, goal));
 
-/** The committed configuration, and any later one in the log of the server that committed last. */
+/**
+ * The committed configuration, and any later one in the log of the server that committed last. After a wipe or a forced recovery,
+ * that server may have lost its log or belong to another cluster, so the leader that gets the requests counts.
+ */
 function configurationsInEffect(state: RunState): Configuration[] {
   const decision = state.lastDecision();
   if (decision?.kind !== 'commitAdvanced' || !decision.server) return [initialConfiguration(state)];
-  const all = storedConfigurations(state, decision.server, configurationIndexes(state));
-  const committed = all.findLastIndex(({ index }) => index <= decision.data.to);
+  const leader = lastReset(state) && leaderOf(state.frame());
+  const all = storedConfigurations(state, leader?.id ?? decision.server, configurationIndexes(state));
+  const committed = all.findLastIndex(({ index }) => index <= (leader?.commitIndex ?? decision.data.to));
   return all.slice(Math.max(0, committed));
 }
 

@@ -5,6 +5,7 @@ import type { Marker } from '../../analysis/index.js';
 import { askedBy, goalNote } from '../../analysis/membership-request.js';
 import { isUserAction } from '../../analysis/sandbox.js';
 import type { Cluster } from '../../engine.js';
+import { leadingReconnection } from '../../moves/reconnection.js';
 import { lastStepOf, type PostMove, recordedMoves, withRefusal } from '../../moves/recorded-moves.js';
 import { markersOf } from '../queries/marker-feed.js';
 import { goalSteps } from './membership-requests.js';
@@ -38,7 +39,11 @@ export function movesUntil(run: Cluster, step: number): readonly PostMove[] {
   const lastAction = markers.findLast((one) => one.step <= step && isUserAction(one));
   const cached = lists.get(run) ?? [];
   const known = cached.find((one) => one.branch === branch && one.lastAction === lastAction);
-  const list = known ?? { branch, lastAction, moves: withPresses(run, step, recordedMoves(run, markers, step)) };
+  const list = known ?? {
+    branch,
+    lastAction,
+    moves: withPresses(run, step, joinReconnections(run, recordedMoves(run, markers, step))),
+  };
   lists.set(run, [list, ...cached.filter((one) => one !== list)].slice(0, CACHED_LISTS));
   return list.moves;
 }
@@ -85,6 +90,25 @@ export function isRightAfterMove(run: Cluster): boolean {
   return step === lastStepOf(move) || (isRequest && step === lastStepOf(move) + 1);
 }
 
+/** Reconnect is one move, although it mends each link of its server with an action. */
+function joinReconnections(run: Cluster, moves: readonly PostMove[]): PostMove[] {
+  const { servers } = run.frame().header;
+  const joined: PostMove[] = [];
+  for (const [i, move] of moves.entries()) {
+    const last = joined.at(-1);
+    if (last?.actions[0]?.type === 'mend' && move.step < lastStepOf(last)) continue;
+    const adjacent = moves.slice(i, i + servers - 1).filter(({ step }, at) => step === move.step + at);
+    const actions =
+      move.actions[0] &&
+      leadingReconnection(
+        adjacent.flatMap((one) => one.actions),
+        servers,
+      );
+    joined.push(actions ? { ...move, actions } : move);
+  }
+  return joined;
+}
+
 /** Add server, Change voters and Stop are each one move, which stands for all their requests. */
 function withPresses(run: Cluster, until: number, moves: PostMove[]): PostMove[] {
   const steps = goalSteps(run).filter(({ step }) => step <= until);
@@ -94,7 +118,10 @@ function withPresses(run: Cluster, until: number, moves: PostMove[]): PostMove[]
   const requests = new Set(steps.filter(({ kind }) => kind === 'request').map(({ step }) => step - 1));
   const firstPress = presses[0]?.step ?? Number.POSITIVE_INFINITY;
   const earlier = moves.filter(({ step }) => step < firstPress);
-  const later = moves.filter(({ step }) => step > firstPress && !requests.has(step));
+  const failures = new Set(steps.filter(({ kind }) => kind === 'failure').map(({ step }) => step - 1));
+  const later = moves
+    .filter(({ step }) => step > firstPress && !requests.has(step))
+    .map((move) => (failures.has(move.step) ? { ...move, endsChange: true } : move));
   return [...joinAdditions(run, earlier), ...presses, ...later].sort((a, b) => a.step - b.step);
 }
 

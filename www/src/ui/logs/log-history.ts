@@ -3,9 +3,10 @@ import {
   configurationBefore,
   configurationIndexes,
 } from '../../analysis/cluster/configurations.js';
-import { latestEvents } from '../../analysis/events/latest-events.js';
+import { lastReset } from '../../analysis/cluster/disks.js';
 import type { EventView, FrameServer, LogEntryView, LogWindow } from '../../analysis/index.js';
-import { EntryHistory, isSameEntry } from '../../analysis/logs/entry-history.js';
+import { EntryHistory } from '../../analysis/logs/entry-history.js';
+import { isSameEntry } from '../../analysis/logs/log-has.js';
 import type { Run } from '../../engine/run.js';
 import type { Overwritten } from '../../scenario/presentation/log-cells.js';
 import { findSnapshotState, type SnapshotState, snapshotKey } from './snapshots.js';
@@ -79,7 +80,7 @@ export class LogHistory {
   overwritten(log: LogWindow, first: number, last: number): Map<number, Overwritten> {
     const found = new Map<number, Overwritten>();
     const own = this.#truncations.filter(({ server }) => server === log.server).slice(-MAX_TRUNCATIONS);
-    const [wipe] = own.length > 0 ? latestEvents(this.#run, { server: log.server, kinds: ['wiped'] }) : [];
+    const wipe = own.length > 0 ? lastReset(this.#run, { server: log.server, kind: 'wiped' }) : undefined;
     for (const truncation of own.filter(({ id }) => id > (wipe?.id ?? -1))) {
       const { step, data } = truncation;
       for (let index = Math.max(first, data.first, log.firstIndex); index <= Math.min(last, data.last); index++) {

@@ -1,8 +1,7 @@
 // What a snapshot holds, and what its cell says.
 
-import { latestEvents } from '../../analysis/events/latest-events.js';
+import { lastReset } from '../../analysis/cluster/disks.js';
 import type { FrameServer, LogWindow } from '../../analysis/index.js';
-import type { EventQuery } from '../../engine/cluster.js';
 import { atHead, can, type Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 
@@ -22,8 +21,7 @@ export function snapshotKey(
   step = run.frame().header.step,
 ): string {
   // After a wipe or a forced recovery, the same index may hold other values.
-  const query: EventQuery = { server: id, kinds: ['wiped', 'forced'] };
-  const [reset] = step === run.frame().header.step ? latestEvents(run, query) : run.at(step).lastEvents(query);
+  const reset = lastReset(step === run.frame().header.step ? run : run.at(step), { server: id });
   // The values of a forced snapshot may be unknown until its server has started.
   return `${id} ${lastIncludedIndex} ${status} ${reset?.id}`;
 }
@@ -37,7 +35,7 @@ export function findSnapshotState(
 ): SnapshotState | null {
   if (!can(run, 'raft')) return null;
   // Only a wipe lowers the index of a server's snapshot.
-  let low = run.at(upTo).lastEvents({ server, kinds: ['wiped'] })[0]?.step ?? 0;
+  let low = lastReset(run.at(upTo), { server, kind: 'wiped' })?.step ?? 0;
   let high = upTo;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
@@ -46,7 +44,7 @@ export function findSnapshotState(
   }
   const steps = [low, Math.max(0, low - 1)];
   // A forced recovery writes the snapshot of a stopped server, which loads it when it starts.
-  const [forced] = run.at(low).lastEvents({ server, kinds: ['forced'] });
+  const forced = lastReset(run.at(low), { server, kind: 'forced' });
   if (forced?.step === low) {
     const restarts = atHead(run).lastEvents({ server, kinds: ['restarted'], since: forced.id, limit: MAX_RESTARTS });
     steps.push(...restarts.slice(-1).map(({ step }) => step));

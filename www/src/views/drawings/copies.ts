@@ -2,17 +2,20 @@
 
 import { html, nothing } from 'lit';
 import { countVoters, isRuleOn, quorumSize } from '../../analysis/cluster/majority.js';
+import { newestServer } from '../../analysis/cluster/newest.js';
 import { latestEvents } from '../../analysis/events/latest-events.js';
 import {
   appearance,
   type FrameServer,
   type LogEntryView,
+  leaderOf,
   ROLE_NAMES,
   type RuleName,
   type ServerView,
   termTint,
 } from '../../analysis/index.js';
-import { entryHistory, entryIn, isSameEntry } from '../../analysis/logs/entry-history.js';
+import { entryHistory, entryIn } from '../../analysis/logs/entry-history.js';
+import { type Holding, holding } from '../../analysis/logs/holding.js';
 import { can, type Run } from '../../engine/run.js';
 import styles from './copies.css?inline';
 import type { Drawing, Pointer, ViewContext } from './drawing.js';
@@ -51,6 +54,7 @@ export interface CopiesFacts {
   risk: 'earlierTerm' | 'minority' | 'unknown' | null;
 }
 
+const STATES = { no: 'missing', inMemory: 'unsynced', onDisk: 'stored' } as const satisfies Record<Holding, string>;
 /** How many changes of the configuration are looked back over. */
 const CHANGES = 8;
 /** Without any of these, a committed entry can be lost. */
@@ -72,7 +76,7 @@ const isLeader = (server: FrameServer): boolean =>
 export function copiesFacts(run: Run, at: Pointer): CopiesFacts | null {
   if (!can(run, 'raft')) return null;
   const { servers, header } = run.frame();
-  const owner = at.server === null ? latest(servers) : servers[at.server - 1];
+  const owner = at.server === null ? (leaderOf(run.frame()) ?? newestServer(servers)) : servers[at.server - 1];
   const index = at.index ?? owner?.lastIndex ?? 0;
   if (!owner || index < Math.max(1, owner.lastIncludedIndex)) return null;
   const current = entryIn(run, owner.id, index);
@@ -81,27 +85,19 @@ export function copiesFacts(run: Run, at: Pointer): CopiesFacts | null {
   const term = entry?.term ?? currentTerm;
   if (!term) return null;
   // Of the last entry in a snapshot, only the term is known.
-  const has = (id: number) => {
-    const own = entryIn(run, id, index);
-    return own && entry ? isSameEntry(own, entry) : termAt(run, id, index) === term;
-  };
-  const gone = has(owner.id) ? null : { replacedBy: currentTerm ?? null };
+  const wanted = entry ?? { index, term };
+  const gone = holding(run, owner.id, wanted) === 'no' ? { replacedBy: currentTerm ?? null } : null;
   const isKnown = !gone && index <= Math.max(owner.commitIndex, owner.lastIncludedIndex);
   const history = entryHistory(run);
   const isCommitted = isKnown || (entry !== undefined && history.isCommitted(entry));
   const commit = !isKnown && entry ? history.commitOf(entry) : undefined;
 
   const isOff = (rule: RuleName) => !isRuleOn(run, rule);
-  const needsDisk = !isOff('persistLog');
-  // A snapshot holds the committed entry of an index. A recorded run need not have the events that say which that is.
-  const isInSnapshots =
+  // A snapshot usually holds the committed entry of an index. A recorded run need not have the events that say which that is.
+  const isPresumed =
     isCommitted || (history.commits.length === 0 && servers.every((other) => other.term <= owner.lastTerm));
-  const stateOf = (id: number) => {
-    const server = servers[id - 1];
-    if (server && index < server.lastIncludedIndex) return isInSnapshots ? 'stored' : 'missing';
-    if (!server || !has(id)) return 'missing';
-    return needsDisk && server.pendingWrites > 0 && index > server.durableIndex ? 'unsynced' : 'stored';
-  };
+  const states = servers.map(({ id }) => STATES[holding(run, id, wanted, { isPresumed })]);
+  const stateOf = (id: number) => states[id - 1] ?? 'missing';
   const committer = commit?.server ? run.at(Math.max(0, commit.step - 1)).inspect(commit.server) : undefined;
   const configuration = committer?.configuration ?? configurationFor(run, owner.id, index);
   const isStored = (id: number) => stateOf(id) === 'stored';
@@ -165,11 +161,6 @@ function configurationFor(run: Run, server: number, index: number): ServerView['
     ({ configuration } = run.at(change.step - 1).inspect(server));
   }
   return configuration;
-}
-
-function latest(servers: readonly FrameServer[]): FrameServer | undefined {
-  const [leader] = servers.filter(isLeader).sort((a, b) => b.term - a.term);
-  return leader ?? [...servers].sort((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex)[0];
 }
 
 const en = {

@@ -71,9 +71,6 @@ export function buildMenu(selection: Selection, context: MenuContext): MenuConte
     const others = frame.servers.map(({ id }) => id).filter((id) => id !== server);
     const groups = findPartitionGroups(frame);
     const isIsolated = groups.length > 1 && groups.some((group) => group.length === 1 && group[0] === server);
-    const rejoin = () => {
-      for (const b of others) send({ type: 'mend', a: server, b });
-    };
     const faults = [
       status === STATUS.crashed
         ? act('restart', { type: 'restart', server }, { key: 'C' })
@@ -91,7 +88,7 @@ export function buildMenu(selection: Selection, context: MenuContext): MenuConte
         ),
       ]),
       isIsolated
-        ? item('reconnect', rejoin)
+        ? item('reconnect', () => dispatch({ name: 'reconnect', detail: server }))
         : act('isolate', { type: 'partition', groups: [[server], others] }, { disabled: groups.flat().length < 2 }),
     ];
     const { key, value } = nextWrite(run, context.typedWrite);
