@@ -51,7 +51,9 @@ test.for([
     await page.route(/assets\//, (route) => route.abort());
     await page.getByRole('tab', { name: 'Rules' }).click();
     const notice = page.locator('raft-playground .notice');
-    await expect.poll(() => notice.innerText()).toMatch(/^A part of this page could not be loaded\.\s*Try again$/);
+    await expect
+      .poll(() => notice.innerText())
+      .toMatch(/^A part of this page could not be loaded\. It needs the network\.\s*Try again$/);
     await page.unroute(/assets\//);
     await notice.getByRole('button', { name: 'Try again' }).click();
     await page.locator('.panel.rules input').first().waitFor();

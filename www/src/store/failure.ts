@@ -15,6 +15,7 @@ export async function loadModule<T>(promise: Promise<T>): Promise<T> {
     return await promise;
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
+    if (cause instanceof TypeError) throw pageError('partNotDownloaded', {}, { cause: reason });
     throw pageError('partNotLoaded', { cause: reason });
   }
 }

@@ -1,7 +1,7 @@
 // Downloads the debug build of the engine.
 
 import { RaftError } from '../../engine/error.js';
-import { loadFailure, readFile } from '../../engine/loading/load.js';
+import { arriving, loadFailure, readFile } from '../../engine/loading/load.js';
 import { engineError } from '../../engine/reasons.js';
 import { type VariableTable, variableTable } from '../reader/table.js';
 import { splitDebugSections, withSourceMap } from './wasm-sections.js';
@@ -118,7 +118,7 @@ const isMissing = ({ ok, status, headers }: Response): boolean =>
   [403, 404, 410].includes(status) || (ok && /^text\/html/.test(headers.get('content-type') ?? ''));
 
 async function open(url: URL, init?: RequestInit): Promise<Response> {
-  if (url.protocol !== 'file:') return fetch(url, init);
+  if (url.protocol !== 'file:') return arriving(fetch(url, init), url);
   try {
     return new Response(await readFile(url));
   } catch (error) {

@@ -96,7 +96,7 @@ export async function compile(
   try {
     if (!(source instanceof URL)) return await WebAssembly.compile(source);
     if (source.protocol === 'file:') return await WebAssembly.compile(await readFile(source));
-    const response = await takeOrFetch(source, { cache });
+    const response = await arriving(takeOrFetch(source, { cache }), source);
     if (!response.ok) throw new Error(`${response.status} ${response.statusText}`);
     // Streaming refuses any other type, even this one with a charset.
     if (response.headers.get('content-type') === 'application/wasm') {
@@ -104,14 +104,15 @@ export async function compile(
     }
     return await WebAssembly.compile(await response.arrayBuffer());
   } catch (cause) {
-    throw loadFailure(cause, source instanceof URL ? source : null);
+    throw cause instanceof RaftError ? cause : loadFailure(cause, source instanceof URL ? source : null);
   }
 }
 
-/** Awaits a lazily imported part of the engine. A failure is reported like a failed download of the engine itself. */
-export function arriving<T>(code: Promise<T>): Promise<T> {
-  return code.catch((cause: unknown) => {
-    throw loadFailure(cause, null);
+/** Awaits a file of the engine, or a lazily imported part of it. A download that fails is a `TypeError`. */
+export function arriving<T>(download: Promise<T>, url: URL | null = null): Promise<T> {
+  return download.catch((cause: unknown) => {
+    if (!(cause instanceof TypeError)) throw loadFailure(cause, url);
+    throw engineError('engineNotDownloaded', {}, { url: url?.href ?? null, cause: cause.message });
   });
 }
 

@@ -84,7 +84,7 @@ export const core = {
   copyReport: 'Copy the report',
   loadTitle: 'This cluster could not be started',
   loadText: 'The engine or the scenario could not be loaded.',
-  partNotLoaded: 'A part of this page could not be loaded.',
+  partNotLoaded: 'A part of this page could not be loaded. It needs the network.',
   tryAgain: 'Try again',
 
   // ------------------------------------------------------------ spoken announcements

@@ -77,7 +77,7 @@ export const core: typeof english = {
   copyReport: '复制报告',
   loadTitle: '无法启动这个集群',
   loadText: '引擎或场景无法加载。',
-  partNotLoaded: '页面的一部分未能加载。',
+  partNotLoaded: '页面的一部分未能加载，它需要联网。',
   tryAgain: '重试',
 
   // ------------------------------------------------------------ spoken announcements
