@@ -153,6 +153,11 @@ export class ItemWriter<T> {
     return this.#unsaved !== null;
   }
 
+  /** The work that the next change replaces, whether or not storage has accepted it. */
+  get work(): T | undefined {
+    return this.#unsaved ?? this.#last;
+  }
+
   /** Leaves the previous item as it is. Continues the one that matches, and returns whether there is one. */
   open(matches: (item: T) => boolean = () => false): boolean {
     this.#last = this.#list.refresh().find(matches);

@@ -170,12 +170,13 @@ export class ChallengeSession {
     });
   }
 
-  /** Takes back the last `count` moves. */
-  undo(count = 1): void {
-    this.#change(() => {
-      this.attempt.undo(count);
-      this.#show(this.state.scene);
-    });
+  /** Takes back the last move. */
+  undo(): void {
+    this.#change(() => this.#takeBack(1), { undone: true });
+  }
+
+  startOver(): void {
+    this.#change(() => this.#takeBack(Number.POSITIVE_INFINITY));
   }
 
   hint(): void {
@@ -247,7 +248,7 @@ export class ChallengeSession {
   }
 
   /** Changes the moves of the attempt that is shown. */
-  #change(work: () => void): void {
+  #change(work: () => void, { undone = false } = {}): void {
     const isOwn = this.attempt === this.own;
     this.#turn++;
     this.#store.player?.pause();
@@ -256,7 +257,12 @@ export class ChallengeSession {
       work();
       this.#set({ replayFrom: null, ...(isOwn && { link: null, copied: null }) });
     });
-    if (isOwn) this.#report();
+    if (isOwn) this.#report({ undone });
+  }
+
+  #takeBack(count: number): void {
+    this.attempt.undo(count);
+    this.#show(this.state.scene);
   }
 
   async #enter(open: () => Promise<Scene>): Promise<void> {
@@ -317,7 +323,7 @@ export class ChallengeSession {
     storyPlayer.stopAt(goal);
   }
 
-  #report(): void {
+  #report({ undone = false } = {}): void {
     const { hints, sawSolution, link } = this.state;
     this.#store.host.notify('challengechange', {
       id: this.challenge.id,
@@ -325,6 +331,7 @@ export class ChallengeSession {
       solved: this.own.status.solved,
       helped: hints > 0 || sawSolution,
       replayed: link === 'replayed',
+      undone,
     });
   }
 

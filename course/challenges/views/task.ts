@@ -81,7 +81,7 @@ export function tools({ session, words, button }: Board): TemplateResult {
     return button('back', scene.kind === 'replay' ? words.backFromReplay : words.back, () => session.back());
   return html`
     ${button('solution', words.showSolution, () => session.showSolution(), 'ghost small')}
-    ${button('start-over', words.startOver, () => session.undo(Number.POSITIVE_INFINITY), 'ghost small')}
+    ${button('start-over', words.startOver, () => session.startOver(), 'ghost small')}
     ${button('copy-link', words.copyLink, () => session.copyLink(), 'ghost small')}
   `;
 }

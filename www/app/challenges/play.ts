@@ -26,6 +26,8 @@ export class PlayView implements View {
   readonly #writer = new ItemWriter(attempts);
   #index = EMPTY_INDEX;
   #moves: string;
+  /** The number of moves that were there when the stored attempt began, such as those of a link or of a solution. */
+  #inherited = 0;
   #isSolved = false;
 
   constructor({ challenge, moves, beat }: Extract<Place, { view: 'play' }>, redraw: () => void) {
@@ -64,7 +66,8 @@ export class PlayView implements View {
     this.#element.dataset.untaught = path[place]?.untaught ?? '';
     if (this.#element.lang !== document.documentElement.lang) this.#element.lang = document.documentElement.lang;
     render(
-      next ? html`<a slot="next" class="button primary" href=${next.href}>${next.text}</a>` : nothing,
+      html`<p class="loading-note">${t.loading}</p>
+        ${next ? html`<a slot="next" class="button primary" href=${next.href}>${next.text}</a>` : nothing}`,
       this.#element,
     );
     const content = html`
@@ -103,13 +106,26 @@ export class PlayView implements View {
     else if (isSolved) {
       this.#writer.remove();
       endAttempts(this.#challenge);
-    } else this.#writer.save({ challenge: this.#challenge, moves, count: decodeMoves(moves).length });
+    } else {
+      const count = decodeMoves(moves).length;
+      if (!this.#writer.work) this.#inherited = count - 1;
+      this.#writer.save({ challenge: this.#challenge, moves, count });
+    }
   }
 
-  #onChange({ moves, solved, helped, replayed }: ChallengeChange): void {
+  /** Undo shortens the stored attempt, and deletes it with its first move. It never begins one. */
+  #shorten(moves: string): void {
+    const { work } = this.#writer;
+    const count = decodeMoves(moves).length;
+    if (!work || count <= this.#inherited) this.#writer.remove();
+    else this.#writer.save({ challenge: this.#challenge, moves, count, ...(work.isEnded && { isEnded: true }) });
+  }
+
+  #onChange({ moves, solved, helped, replayed, undone }: ChallengeChange): void {
     if (!this.#element.isConnected) return;
     if (!replayed) history.replaceState(null, '', challengeHash(this.#challenge, moves, this.#beat));
-    if (!replayed && moves !== this.#moves) this.#store(moves, solved);
+    if (undone) this.#shorten(moves);
+    else if (!replayed && moves !== this.#moves) this.#store(moves, solved);
     this.#moves = moves;
     const isBuiltIn = [...this.#index.puzzles, ...tasksOf(this.#index)].some(({ id }) => id === this.#challenge);
     // The element forgets the help when it opens the challenge again.

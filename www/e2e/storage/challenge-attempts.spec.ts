@@ -178,6 +178,24 @@ test('a continued attempt that is solved counts, and is no longer offered', asyn
   await expectOffers(page);
 });
 
+test('an undone move is no attempt, and deletes no earlier one', async () => {
+  const { page } = await open();
+  await press(page, CUT, WRITE, 'Undo', 'Undo');
+  await expectOffers(page);
+  await press(page, CUT, 'Start over', CUT, WRITE, 'Undo', 'Undo');
+  await expectOffers(page, 1);
+});
+
+test('Undo after a solution is no attempt, nor is a move that is then made and undone', async () => {
+  const { page } = await open();
+  await press(page, CUT, WRITE, 'Let it play', CRASH, 'Time out S3');
+  await press(page, 'Let it play', 'Let it play', 'Client b reads x', 'Let it play');
+  await page.locator('[slot="next"]').waitFor();
+  await page.reload();
+  await press(page, 'Undo', 'Undo', 'Client b reads x', 'Undo', 'Start over');
+  await expectOffers(page);
+});
+
 test('after Show the solution and a reload, it is solved with help, and no attempt is unfinished', async () => {
   const { page, problems } = await open();
   await press(page, CRASH, 'Show the solution');
