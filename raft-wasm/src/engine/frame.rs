@@ -142,6 +142,8 @@ record! {
         "transferTarget" => id_or_zero(node.and_then(transfer_target)),
         "diskLatencyMs" => server.disk_latency().1.ms(),
         "diskLies" => f64::from(server.disk_lies()),
+        "firstRetainedIndex" => server.first_retained_index().0 as f64,
+        "keepsEntries" => f64::from(node.is_some_and(Node::keeps_entries)),
     }
 }
 

@@ -98,4 +98,8 @@ pub enum Fault {
     Blackout,
     /// A targeted fault, which waits for a particular protocol state.
     Targeted(FaultTrigger),
+    /// A server takes a snapshot and keeps a few of the entries that it covers.
+    SnapshotKeeping,
+    /// A server becomes slower or faster at restoring a leader's snapshot.
+    SlowRestore,
 }

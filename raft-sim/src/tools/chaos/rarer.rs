@@ -41,6 +41,14 @@ impl Chaos {
                 let ms = Time::of_ticks([0, 0, 2, 10, 50][self.below(5)]);
                 self.victim(world).map(|server| vec![Action::SetApplyLatency { server, ms }])
             }
+            Fault::SnapshotKeeping => {
+                let keep = Some([1, 2, 5, 50][self.below(4)]);
+                self.victim(world).map(|server| vec![Action::Snapshot { server, keep }])
+            }
+            Fault::SlowRestore => {
+                let ms = Time::of_ticks([0, 20, 100, 400][self.below(4)]);
+                self.pick(world, |_| true).map(|server| vec![Action::SetRestoreLatency { server, ms }])
+            }
             Fault::Doubling => {
                 let permille = [0, 50, 300, 1_000][self.below(4)];
                 let (a, b) = self.pair(world).unzip();

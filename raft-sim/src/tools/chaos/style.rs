@@ -2,9 +2,12 @@
 
 use serde::Serialize;
 
-use super::mix::{Draw, FaultMix};
+use super::mix::{CONCERN, Draw, FaultMix};
 use crate::base::random::Stream;
 use crate::model::config::ClusterConfig;
+
+/// The random stream of kept entries and slow restores. The streams after it are those of the fault rates.
+const CATCHING_UP_CONCERN: u64 = CONCERN + 15;
 
 /// A style of chaos: the family of fault mixes that a seed draws from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -79,7 +82,10 @@ impl Style {
             Self::Swarm => draw.grow(&mut cluster, &mut mix),
             Self::Schemes => draw.schemes(&mut cluster, &mut mix),
             Self::Calm => draw.calm(&mut cluster, &mut mix),
-            Self::Full => draw.full(&mut cluster, &mut mix),
+            Self::Full => {
+                draw.full(&mut cluster, &mut mix);
+                Draw(&mut Stream::new(seed, CATCHING_UP_CONCERN)).catching_up(&mut mix);
+            }
             Self::LeaderCrashes => draw.leader_crashes(&mut cluster, &mut mix),
             Self::PowerLoss => draw.power_loss(&mut cluster, &mut mix),
             Self::LateMessages => draw.late_messages(&mut cluster, &mut mix),

@@ -55,6 +55,14 @@ impl Draw<'_> {
         }
     }
 
+    /// Kept entries and slow restores, each in a third of the seeds.
+    pub(super) fn catching_up(&mut self, mix: &mut FaultMix) {
+        for fault in [Fault::SnapshotKeeping, Fault::SlowRestore] {
+            let weight = self.one_of(&[0, 0, 0, 0, 2, 4]);
+            mix.weights.extend((weight > 0).then_some((fault, weight)));
+        }
+    }
+
     /// Targeted faults, with background activity that triggers them.
     pub(super) fn schemes(&mut self, cluster: &mut ClusterConfig, mix: &mut FaultMix) {
         cluster.servers = self.one_of(&[2, 3, 3, 4, 4, 5, 5]);

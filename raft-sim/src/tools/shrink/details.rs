@@ -41,6 +41,13 @@ fn form_of(action: &Action, form: usize) -> Option<Action> {
         }
         (Action::JumpClock { server, ms }, 0) => Action::JumpClock { server: *server, ms: ms / 2 },
         (Action::SetApplyLatency { server, ms }, 0) => Action::SetApplyLatency { server: *server, ms: halved(*ms)? },
+        (Action::SetRestoreLatency { server, ms }, 0) => {
+            Action::SetRestoreLatency { server: *server, ms: halved(*ms)? }
+        }
+        (Action::Snapshot { server, .. }, 0) => Action::Snapshot { server: *server, keep: None },
+        (Action::Snapshot { server, keep: Some(keep @ 2..) }, 1) => {
+            Action::Snapshot { server: *server, keep: Some(keep / 2) }
+        }
         (Action::Flap { a, b, one_way, .. }, 0) => Action::Cut { a: *a, b: *b, one_way: *one_way },
         (Action::SetLatency { a, b, min_ms, .. }, 0) => {
             Action::SetLatency { a: *a, b: *b, min_ms: *min_ms, max_ms: *min_ms, one_way: false }
@@ -90,4 +97,25 @@ pub(super) fn quicker(failure: &Failure, number: usize) -> Option<Option<(Case, 
         actions[at..].iter_mut().for_each(|(time, _)| *time = time.since(shift));
         (Case { end: failure.case.end.since(shift), ..failure.case.clone() }, actions)
     }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Action, FORMS, Time, form_of};
+
+    fn forms(action: &Action) -> Vec<Action> {
+        (0..FORMS).filter_map(|form| form_of(action, form)).collect()
+    }
+
+    /// Goal: a snapshot keeps nothing or half as much, a restore takes half as long, and both come to an end.
+    #[test]
+    fn kept_entries_and_restores_shrink() {
+        let snapshot = |keep| Action::Snapshot { server: 1, keep };
+        assert_eq!(forms(&snapshot(Some(5))), [snapshot(None), snapshot(Some(2))]);
+        assert_eq!(forms(&snapshot(Some(1))), [snapshot(None)]);
+        assert_eq!(forms(&snapshot(None)), []);
+        let restore = |ms| Action::SetRestoreLatency { server: 1, ms: Time::of_ticks(ms) };
+        assert_eq!(forms(&restore(400)), [restore(200)]);
+        assert_eq!(forms(&restore(1)), []);
+    }
 }

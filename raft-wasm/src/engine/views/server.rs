@@ -1,6 +1,6 @@
 //! One server, its log and its disk, as plain objects.
 
-use raft_core::{Configuration, Entry, EntryKind, LogIndex, NodeId, ProgressState};
+use raft_core::{Configuration, Entry, EntryKind, Log, LogIndex, Node, NodeId, ProgressState};
 use raft_sim::values::Values;
 use raft_sim::{RoleName, Server, Status, Time, World};
 use serde::{Serialize, Serializer};
@@ -20,7 +20,10 @@ pub(crate) struct LogWindow {
     last_included_term: f64,
     first_index: f64,
     last_index: f64,
+    /// The entries after the snapshot.
     entries: Vec<LogEntryView>,
+    /// The entries that the snapshot covers and that the server can still send.
+    retained: Vec<LogEntryView>,
 }
 
 /// One entry of a log.
@@ -53,6 +56,8 @@ pub(crate) struct ServerRecord {
     disk: DiskView,
     /// How long it takes to apply an entry.
     apply_latency_ms: f64,
+    /// How long it takes to restore a leader's snapshot.
+    restore_latency_ms: f64,
     /// Entries that it knows to be committed and has not applied.
     unapplied: f64,
     /// The first 100 keys of its state machine.
@@ -78,6 +83,10 @@ pub(crate) struct ServerRecord {
     lease: Option<bool>,
     #[tsify(type = "SnapshotView | null")]
     snapshot: Option<SnapshotView>,
+    /// The first entry that it can send. Its snapshot covers that entry if it has kept some.
+    first_retained_index: f64,
+    /// Whether a snapshot's `keep` has chosen those entries. Otherwise it retains what followers may need.
+    keeps_entries: bool,
     /// The last index of the snapshot that is being taken, if there is one.
     #[tsify(type = "number | null")]
     snapshot_begun: Option<f64>,
@@ -182,14 +191,18 @@ impl Serialize for State<'_> {
 pub(crate) fn log(server: &Server, first_index: u32, count: u32) -> LogWindow {
     let log = server.node().map_or(&server.durable().log, |node| node.log());
     let first = LogIndex(first_index.into()).max(log.first_index());
-    let entries = log.iter_from(first).take(count as usize).map(|(index, entry)| entry_view(index, entry));
+    let entries_of = |log: &Log| -> Vec<_> {
+        let entries = log.iter_from(LogIndex(first_index.into())).take(count as usize);
+        entries.map(|(index, entry)| entry_view(index, entry)).collect()
+    };
     LogWindow {
         server: server.id().0 as u32,
         last_included_index: log.last_included_index().0 as f64,
         last_included_term: log.last_included_term().0 as f64,
         first_index: first.0 as f64,
         last_index: log.last_index().0 as f64,
-        entries: entries.collect(),
+        entries: entries_of(log),
+        retained: server.node().and_then(Node::retained_log).map(entries_of).unwrap_or_default(),
     }
 }
 
@@ -214,7 +227,7 @@ pub(crate) fn server(world: &World, server: &Server) -> ServerRecord {
             caught_up: catch_up.is_caught_up,
         }),
     });
-    let has_leases = |node: &&raft_core::Node| node.role().is_leader() && node.options().lease_drift_permille.is_some();
+    let has_leases = |node: &&Node| node.role().is_leader() && node.options().lease_drift_permille.is_some();
     let snapshot = node.map_or(durable.snapshot.as_ref(), |node| node.snapshot());
     ServerRecord {
         id: server.id().0 as u32,
@@ -224,9 +237,9 @@ pub(crate) fn server(world: &World, server: &Server) -> ServerRecord {
             Status::Paused => "paused",
         },
         role: node.map_or(RoleName::Follower, |node| node.role().into()),
-        current_term: node.map_or(durable.hard_state.current_term, raft_core::Node::current_term).0 as f64,
-        voted_for: number(node.map_or(durable.hard_state.voted_for, raft_core::Node::voted_for)),
-        leader: number(node.and_then(raft_core::Node::leader)),
+        current_term: node.map_or(durable.hard_state.current_term, Node::current_term).0 as f64,
+        voted_for: number(node.map_or(durable.hard_state.voted_for, Node::voted_for)),
+        leader: number(node.and_then(Node::leader)),
         commit_index: node.map_or(0.0, |node| node.commit_index().0 as f64),
         last_applied: node.map_or(0.0, |node| node.last_applied().0 as f64),
         durable: DurableView {
@@ -241,6 +254,7 @@ pub(crate) fn server(world: &World, server: &Server) -> ServerRecord {
             lies: server.disk_lies(),
         },
         apply_latency_ms: server.apply_latency().ms(),
+        restore_latency_ms: server.restore_latency().ms(),
         unapplied: server.unapplied() as f64,
         state: server.state().take(MAX_KEYS).map(|(key, value)| (key.into(), value.into())).collect(),
         state_truncated: server.state().nth(MAX_KEYS).is_some(),
@@ -249,13 +263,15 @@ pub(crate) fn server(world: &World, server: &Server) -> ServerRecord {
         read_block: world.read_blocked(server.id()),
         transfer_block: world.transfer_blocked(server.id()),
         waiting_reads: world.waiting_reads(server.id()),
-        lease: node.filter(has_leases).map(raft_core::Node::has_lease),
+        lease: node.filter(has_leases).map(Node::has_lease),
         snapshot: snapshot.map(|snapshot| SnapshotView {
             last_included_index: snapshot.last_included_index.0 as f64,
             last_included_term: snapshot.last_included_term.0 as f64,
             bytes: snapshot.data.len(),
             configuration: configuration_view(&snapshot.configuration),
         }),
+        first_retained_index: server.first_retained_index().0 as f64,
+        keeps_entries: node.is_some_and(Node::keeps_entries),
         snapshot_begun: server.snapshot_begun().map(|index| index.0 as f64),
         modified: !world.rules().raft.is_safe(),
         progress: progress.collect(),
