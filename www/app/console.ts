@@ -28,6 +28,7 @@ const METHODS: Record<Exclude<keyof RaftConsole, keyof RaftPlayground>, true> = 
   partition: true,
   heal: true,
   snapshot: true,
+  setRestoreLatency: true,
   changeMembership: true,
   debugRun: true,
   servers: true,

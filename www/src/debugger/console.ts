@@ -1,6 +1,7 @@
 import type { SourceLine } from '../analysis/algorithm/source.js';
 import { leaderOf } from '../analysis/index.js';
 import { EVENT_GROUPS, type ListedBreakpoint } from '../analysis/lab/breakpoints.js';
+import { compactionBehind } from '../analysis/logs/snapshot-need.js';
 import * as shapes from '../engine/argument-checks.js';
 import * as is from '../engine/arguments.js';
 import type { Consistency } from '../engine/client.js';
@@ -95,8 +96,10 @@ export interface RaftConsole {
   isolate(server: ConsoleServer): RaftEvent[];
   /** Reconnects all links. Manual delivery stays on. */
   heal(): RaftEvent[];
-  /** Makes a server take a snapshot and compact its log. */
-  snapshot(server: ConsoleServer): RaftEvent[];
+  /** Makes a server take a snapshot and compact its log. It keeps the last `keep` entries that the snapshot covers. */
+  snapshot(server: ConsoleServer, options?: { keep?: number }): RaftEvent[];
+  /** Sets how long a server takes to restore a leader's snapshot. */
+  setRestoreLatency(server: ConsoleServer, ms: number): RaftEvent[];
   /** Asks the leader, or `server`, to change the membership, as `Cluster.changeMembership` does. */
   changeMembership(change: WithServers<Membership>, options?: { server?: ConsoleServer }): RaftEvent[];
   /** Repeats every further step in the debug engine, so that it stops at breakpoints in Rust. `false` ends that. */
@@ -109,7 +112,7 @@ export interface RaftConsole {
   inspect(server: ConsoleServer): ServerView;
   /** The messages in flight, as rows for `console.table`. */
   messages(): InFlightMessage[];
-  /** The entries that the server has not compacted. */
+  /** The entries that the server has not compacted, and before them those that `keep` has kept. */
   log(server: ConsoleServer): LogEntry[];
   /** The latest event up to the current step, optionally of one kind. */
   last(kind?: EventKind): RaftEvent | undefined;
@@ -122,7 +125,10 @@ export interface RaftConsole {
   nextChange(): RaftEvent[];
   /** Runs for `ms` of simulated time, or until a breakpoint is hit, for at most 1,000,000 steps. Returns the events. */
   run(ms: number): RaftEvent[];
-  /** Prints and returns the chain of causes of an event, which ends with the event. Without one, it explains the current step. */
+  /**
+   * Prints and returns the chain of causes of an event, which ends with the event. Without one, it explains the current step. If a
+   * snapshot was sent, the chain includes the compaction that made it necessary.
+   */
   why(event?: EventRef): RaftEvent[];
   /** The line of raft-core that decided an event. `null` for an event of the simulator, such as a crash. */
   source(event: EventRef): SourceLine | null;
@@ -272,7 +278,8 @@ export function createConsole(target: DebugTarget): RaftConsole {
         return run.act({ type: 'partition', groups: [[isolated], others] });
       }),
     heal: () => drive('heal', (it) => it.heal()),
-    snapshot: (server) => act('snapshot', (run) => run.snapshot(id(server))),
+    snapshot: (server, options) => act('snapshot', (run) => run.snapshot(id(server), options)),
+    setRestoreLatency: (server, ms) => act('setRestoreLatency', (run) => run.setRestoreLatency(id(server), ms)),
     changeMembership: (change, options = {}) =>
       act('changeMembership', (run) => run.changeMembership(withIds<Membership>(change), withIds<object>(options))),
     async debugRun(on = true) {
@@ -293,10 +300,9 @@ export function createConsole(target: DebugTarget): RaftConsole {
     },
     messages: () => new ClusterState(cluster()).messages,
     log(server) {
-      const { commitIndex } = cluster().inspect(id(server));
-      return cluster()
-        .log(id(server))
-        .entries.map((entry) => new LogEntry(entry, commitIndex));
+      const { commitIndex, keepsEntries } = cluster().inspect(id(server));
+      const { retained, entries } = cluster().log(id(server));
+      return [...(keepsEntries ? retained : []), ...entries].map((entry) => new LogEntry(entry, commitIndex));
     },
     last(kind) {
       const [event] = cluster().lastEvents({ kinds: kind === undefined ? [] : [eventKind(kind, 'kind')] });
@@ -329,7 +335,11 @@ export function createConsole(target: DebugTarget): RaftConsole {
     why(...given) {
       // `raft.last(kind)` can pass `undefined`, which does not ask for the current step.
       const event = given.length > 0 ? (given[0] as EventRef) : currentEvent(cluster());
-      const chain = causeChain(cluster(), event).map((cause) => new RaftEvent(cause));
+      const causes = causeChain(cluster(), event);
+      const compaction = compactionBehind(cluster(), causes);
+      const chain = [...causes, ...(compaction && !causes.some(({ id }) => id === compaction.id) ? [compaction] : [])]
+        .sort((a, b) => a.id - b.id)
+        .map((cause) => new RaftEvent(cause));
       const store = storeOf(target);
       const mayDownload = store?.surface.servesDebugEngine === true && placeOf(cluster(), event) !== null;
       const link = linkTo(describePlace(cluster(), event), sourceBase({ mayDownload }));

@@ -72,6 +72,31 @@ test('deliverAll stops at breakOn, and then goes on in the order of Cluster.deli
   expect(cluster.traceHash()).toBe(other.cluster.traceHash());
 });
 
+test('kept entries, a slow restore, and the compaction that made its snapshot necessary', async () => {
+  const { raft } = await start();
+  raft.manual(false);
+  raft.elect(1);
+  raft.run(100);
+  raft.crash(3);
+  raft.setRestoreLatency(3, 500);
+  const compactions = [2, 2, 1].map((keep, i) => {
+    raft.write('x', i);
+    raft.run(100);
+    return raft.snapshot(1, { keep }).find(({ kind }) => kind === 'logCompacted')?.id;
+  });
+  expect(raft.log(1).map(({ index }) => index)).toEqual([4]);
+  raft.restart(3);
+  raft.run(300);
+  expect(raft.inspect(3)).toMatchObject({ restoreLatencyMs: 500, lastApplied: 0, snapshot: { lastIncludedIndex: 4 } });
+  raft.run(500);
+  // S3 needs entry 2, which the first two snapshots have kept.
+  const chain = raft.why(raft.last('restored'));
+  expect(chain.filter(({ kind }) => kind === 'logCompacted').map(({ id }) => id)).toEqual(compactions.slice(2));
+  expect(chain.at(-1)?.kind).toBe('restored');
+  expect(kinds(raft.why(raft.last('becomeLeader')))).not.toContain('logCompacted');
+  expect(() => raft.snapshot(1, 2 as never)).toThrow('raft.snapshot(1); raft.snapshot(2)');
+});
+
 test.for([
   ['tick', [-1]],
   ['tickServer', [9]],
@@ -86,6 +111,8 @@ test.for([
   ['restart', [1]],
   ['partition', [[1], [2, 3]]],
   ['snapshot', []],
+  ['snapshot', [1, { keep: -1 }]],
+  ['setRestoreLatency', [1]],
   ['changeMembership', [{ add: 4 }]],
   ['debugRun', [1]],
 ] as const)('a wrong call of %s shows a right one, and changes nothing', async ([name, args]) => {

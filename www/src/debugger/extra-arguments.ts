@@ -1,6 +1,6 @@
 // The console's calls that users give an argument too many, with what they probably meant.
 
-import { refuseExtra, refuseSecondServer, refuseTwoEnds } from '../engine/extra-arguments.js';
+import { optionsAfterServer, refuseExtra, refuseSecondServer, refuseTwoEnds } from '../engine/extra-arguments.js';
 import type { RaftConsole } from './console.js';
 
 type Check = (call: string, given: unknown[]) => void;
@@ -24,7 +24,7 @@ const CHECKS = {
   elect: refuseSecondServer,
   restart: refuseSecondServer,
   wipe: refuseSecondServer,
-  snapshot: refuseSecondServer,
+  snapshot: optionsAfterServer,
   isolate: takes(1, (...servers) => `raft.partition([[${servers.join(', ')}]])`),
   partition: takes(1, () => 'raft.partition([[1, 2], [3, 4, 5]])'),
 } satisfies Partial<Record<keyof RaftConsole, Check>>;

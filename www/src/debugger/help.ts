@@ -50,7 +50,8 @@ const GROUPS = {
   },
   'Reads, snapshots and membership': {
     read: ["raft.read('x')", 'Read as that client. raft.cluster.history() has the results.'],
-    snapshot: ['raft.snapshot(1)', 'Take a snapshot and compact the log.'],
+    snapshot: ['raft.snapshot(1)', 'Take a snapshot and compact the log. With { keep: 2 }, its last two entries stay.'],
+    setRestoreLatency: ['raft.setRestoreLatency(3, 2000)', "Make a server take 2 s to restore a leader's snapshot."],
     changeMembership: [
       'raft.changeMembership({ addLearner: 4 })',
       'Add a spare as a learner. Once it has caught up, { addVoter: 4 } promotes it. Also: remove, demote, and { voters: [1, 2, 4] }, which replaces all voters at once.',

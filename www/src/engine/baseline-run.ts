@@ -74,7 +74,7 @@ class BaselineState implements RunState {
 
   log(server: ServerRef): LogWindow {
     const indexes = { lastIncludedIndex: 0, lastIncludedTerm: 0, firstIndex: 1, lastIndex: 0 };
-    return { server: this.inspect(server).id, ...indexes, entries: [] };
+    return { server: this.inspect(server).id, ...indexes, entries: [], retained: [] };
   }
 
   history({ since = 0, limit = ALL_EVENTS } = {}): OperationView[] {
@@ -255,12 +255,15 @@ const NO_RAFT_STATE = {
   lastApplied: 0,
   unapplied: 0,
   applyLatencyMs: 0,
+  restoreLatencyMs: 0,
   progress: [],
   stateTruncated: false,
   modified: false,
   waitingReads: 0,
   lease: null,
   snapshot: null,
+  firstRetainedIndex: 1,
+  keepsEntries: false,
   snapshotBegun: null,
   commitBlock: null,
   readBlock: null,

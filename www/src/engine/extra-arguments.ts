@@ -30,6 +30,13 @@ export function refuseExtra(call: string, given: Given, count: number, guess?: G
 export const refuseSecondServer = (call: string, given: Given): void =>
   refuseExtra(call, given, 1, (...servers) => servers.map((server) => `${call}(${server})`).join('; '));
 
+/** For a call that takes one server and options. Returns the options. */
+export function optionsAfterServer(call: string, given: Given): unknown {
+  if (typeof given[1] === 'object') return given[1];
+  refuseSecondServer(call, given);
+  return {};
+}
+
 /** For a call whose first parameter is a message, and that may have got its two ends instead. */
 export const refuseTwoEnds = (call: string, given: Given, count = 1): void =>
   refuseExtra(

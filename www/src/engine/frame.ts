@@ -47,6 +47,8 @@ const SERVER = [
   'transferTarget',
   'diskLatencyMs',
   'diskLies',
+  'firstRetainedIndex',
+  'keepsEntries',
 ] as const;
 const PROGRESS = ['nextIndex', 'matchIndex', 'state', 'inflight', 'snapshotSent', 'snapshotTotal'] as const;
 const LINK = ['cut', 'held', 'flapping'] as const;
@@ -74,7 +76,8 @@ export type FrameHeader = Fields<typeof HEADER>;
 /**
  * `votedFor`, `leader` and `transferTarget` are 0 for none. `voters` and `votesGranted` are bit sets, in which the lowest bit
  * is server 1. `diskLatencyMs` is the longest time that a sync takes, and `diskLies` is 1 while fsync is unreliable.
- * See also `STATUS`, `ROLE`, `TIMER` and `MEMBER`.
+ * `firstRetainedIndex` is the first entry that a server can send; its snapshot may cover that entry too. `keepsEntries` is 1 if
+ * a snapshot's `keep` has chosen such entries. See also `STATUS`, `ROLE`, `TIMER` and `MEMBER`.
  */
 export type FrameServer = Fields<typeof SERVER>;
 /** `state` is 0 for none, 1 for probe, 2 for replicate and 3 for snapshot. The snapshot fields count bytes. */
@@ -124,6 +127,11 @@ export function leaderOf<Server extends { role: number; status: number; term: nu
 }): Server | undefined {
   return leadersOf(frame)[0];
 }
+
+/** Whether a server has a leader's snapshot that its state machine has not yet taken over. */
+export const isRestoring = (
+  server: Pick<FrameServer, 'status' | 'lastApplied' | 'lastIncludedIndex'> | undefined,
+): boolean => server !== undefined && server.status !== STATUS.crashed && server.lastApplied < server.lastIncludedIndex;
 
 class Reader<N extends readonly string[]> {
   readonly width: number;

@@ -4,7 +4,7 @@ import type { Action, RuleName } from '../../generated/glue.js';
 import * as shapes from '../argument-checks.js';
 import * as is from '../arguments.js';
 import { Client } from '../client.js';
-import { refuseExtra, refuseSecondServer, refuseTwoEnds } from '../extra-arguments.js';
+import { optionsAfterServer, refuseExtra, refuseSecondServer, refuseTwoEnds } from '../extra-arguments.js';
 import { withHint } from '../failure.js';
 import type { Frame } from '../frame.js';
 import type { ActOutcome } from '../outcome.js';
@@ -153,10 +153,19 @@ export abstract class Acting {
     return this.act({ type: 'propose', server: serverId(server), command: trimmed(command) });
   }
 
-  /** Makes a server take a snapshot and compact its log. */
+  /**
+   * Makes a server take a snapshot and compact its log. It can still send the last `keep` entries that the snapshot covers, until
+   * its next snapshot or a crash.
+   */
+  snapshot(server: ServerRef, options?: { keep?: number }): ActOutcome;
   snapshot(server: ServerRef): ActOutcome {
-    refuseSecondServer('snapshot', arguments);
-    return this.act({ type: 'snapshot', server: serverId(server) });
+    const options = is.object({ keep: is.count() })(optionsAfterServer('snapshot', arguments), 'options');
+    return this.act({ type: 'snapshot', server: serverId(server), ...options });
+  }
+
+  /** Sets how long a server takes to restore each later snapshot from a leader. Meanwhile it acknowledges nothing new. */
+  setRestoreLatency(server: ServerRef, ms: number): ActOutcome {
+    return this.act({ type: 'setRestoreLatency', server: serverId(server), ms: is.milliseconds(ms, 'ms') });
   }
 
   /** Asks the server that `leader()` returns, or `server`, to transfer leadership to `target`. If it declines, `outcome.refused` says why. */

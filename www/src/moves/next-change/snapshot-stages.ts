@@ -1,14 +1,19 @@
-// Finds the stages of a snapshot before it is installed. The Sandbox has a stop and a sentence for each.
+// Finds the stages of a snapshot other than its install. The Sandbox has a stop and a sentence for each.
 
 import { eventsOfStep, stateAt } from '../../analysis/events/step-events.js';
 import type { EventView } from '../../analysis/index.js';
+import { needsSnapshot } from '../../analysis/logs/snapshot-need.js';
 import { type Frame, ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 
-/** `needed`: a follower asks for an entry that the leader has compacted. `undeliverable`: the leader cannot reach it. */
+/**
+ * `needed`: a follower asks for an entry that the leader has discarded. `undeliverable`: the leader cannot reach it. `restored`:
+ * a restore that took time ends.
+ */
 export type SnapshotStage =
   | { type: 'taken'; index: number }
   | { type: 'needed'; index: number }
+  | { type: 'restored' }
   | { type: 'sent' | 'undeliverable'; follower: number };
 
 export function snapshotStageOf(run: Run, event: EventView): SnapshotStage | undefined {
@@ -17,10 +22,12 @@ export function snapshotStageOf(run: Run, event: EventView): SnapshotStage | und
   switch (kind) {
     case 'logCompacted':
       return { type: 'taken', index: data.index };
+    case 'restored':
+      return endsSlowRestore(eventsOfStep(run, step)) ? { type: 'restored' } : undefined;
     case 'appendRejected': {
       const { servers } = stateAt(run, step).frame();
       const [leader, lastIndex = 0] = [servers[data.leader - 1], servers[server - 1]?.lastIndex];
-      const isCompacted = leader?.role === ROLE.leader && lastIndex < leader.lastIncludedIndex;
+      const isCompacted = leader?.role === ROLE.leader && needsSnapshot({ lastIndex }, leader);
       return isCompacted && isFirstRejection(run, event) ? { type: 'needed', index: lastIndex + 1 } : undefined;
     }
     case 'progressChanged': {
@@ -41,6 +48,11 @@ export function snapshotStageOf(run: Run, event: EventView): SnapshotStage | und
       return undefined;
   }
 }
+
+/** Whether the events of a step end a restore that began in an earlier one. */
+export const endsSlowRestore = (events: readonly EventView[]): boolean =>
+  events.some(({ kind }) => kind === 'restored') &&
+  !events.some(({ kind }) => kind === 'snapshotInstalled' || kind === 'restarted');
 
 /** A follower rejects every message until the leader has heard from it. */
 function isFirstRejection(run: Run, { id, server }: EventView): boolean {

@@ -1,9 +1,49 @@
-// Sentences about taking, sending and installing a snapshot.
+// Sentences about taking, sending, installing and restoring a snapshot.
 
+import { isRestoring } from '../../engine/frame.js';
+import { endsSlowRestore } from '../../moves/next-change/snapshot-stages.js';
 import { entries, joinSentences, messageNoun, type Phrase, say } from './phrases.js';
 import type { Step } from './step.js';
 
-export const describeSnapshot = (step: Step): Phrase | undefined => (step.isLeader ? sending(step) : receiving(step));
+export const describeSnapshot = (step: Step): Phrase | undefined =>
+  (step.isLeader ? sending(step) : (restoring(step) ?? receiving(step))) ??
+  (step.find('logCompacted') && step.server.keepsEntries ? taking(step) : undefined);
+
+function taking({ me, server }: Step): Phrase {
+  const { lastIncludedIndex: last, firstRetainedIndex: first, keepsEntries } = server;
+  const covered = entries({ first: 1, last });
+  if (!keepsEntries)
+    return say(`${me} takes a snapshot, which replaces ${covered.en}.`, `${me} 生成快照，用它取代${covered.zh}。`);
+  const kept = entries({ first, last });
+  return say(
+    `${me} takes a snapshot up to entry ${last}, and keeps ${kept.en} for followers that are behind.`,
+    `${me} 生成截至条目 ${last} 的快照，并保留${kept.zh}，供落后的 Follower 追赶。`,
+  );
+}
+
+/** The start, the middle and the end of a restore that takes time. */
+function restoring(step: Step): Phrase | undefined {
+  const { me, subject, from, message, server } = step;
+  if (endsSlowRestore(step.events)) {
+    const index = step.find('restored')?.index;
+    return say(
+      `${me} finishes restoring the snapshot up to entry ${index}.`,
+      `${me} 从快照恢复完毕，状态推进到条目 ${index}。`,
+    );
+  }
+  if (message?.kind !== 'InstallSnapshot' || !isRestoring(server)) return undefined;
+  const index = server.lastIncludedIndex;
+  if (step.find('snapshotInstalled'))
+    return say(
+      `${subject.en} gets all of ${from}’s snapshot up to entry ${index}, and starts to restore it.`,
+      `${subject.zh}收齐 ${from} 截至条目 ${index} 的快照，开始恢复。`,
+    );
+  if (step.find('messageIgnored')?.reason !== 'outdated') return undefined;
+  return say(
+    `${subject.en} answers ${from}, but is still restoring the snapshot up to entry ${index}.`,
+    `${subject.zh}响应了 ${from}，但仍在从截至条目 ${index} 的快照恢复。`,
+  );
+}
 
 function receiving(step: Step): Phrase | undefined {
   const { subject, from, message } = step;
@@ -34,6 +74,14 @@ function sending(step: Step): Phrase | undefined {
   const progress = step.find('progressChanged');
   if (progress?.state === 'snapshot') return startOfTransfer(step, [progress.follower]);
   if (message?.kind !== 'InstallSnapshotReply') return undefined;
+  if (
+    message.success &&
+    step.after.inspect(step.id).progress.some((one) => one.server === message.from && one.snapshot)
+  )
+    return say(
+      `${me} hears from ${from}, which has not acknowledged the snapshot yet.`,
+      `${me} 收到 ${from} 的响应，但对方还没有确认快照。`,
+    );
   if (message.success)
     return say(
       `${me} hears that ${from} has everything up to entry ${message.index}.`,
@@ -64,10 +112,7 @@ export function describeSnapshotStages(step: Step): Phrase | undefined {
   const followers = (type: 'sent' | 'undeliverable'): number[] =>
     stages.flatMap((stage) => (stage.type === type && 'follower' in stage ? stage.follower : []));
   const sentences = stages.flatMap((stage): Phrase | [] => {
-    if (stage.type === 'taken') {
-      const covered = entries({ first: 1, last: stage.index });
-      return say(`${me} takes a snapshot, which replaces ${covered.en}.`, `${me} 生成快照，用它取代${covered.zh}。`);
-    }
+    if (stage.type === 'taken') return taking(step);
     if (stage.type !== 'needed' || !message) return [];
     const noun = messageNoun(message);
     return say(

@@ -11,7 +11,9 @@ import {
   type Selection,
   type ServerView,
 } from '../../analysis/index.js';
+import { isRestoring } from '../../engine/frame.js';
 import { can, type Run } from '../../engine/run.js';
+import { exactMs } from '../../engine/wording/notation.js';
 import { PanelView } from '../../ui/view.js';
 import { messageActions } from './message-actions.js';
 import { messageFate, messageNotes, removalNotes, serverNotes } from './notes.js';
@@ -92,8 +94,10 @@ export class InspectorView extends PanelView {
   }
 
   /** What survives a crash. */
-  #disk({ durable, disk, snapshot }: ServerView, raw: FrameServer): TemplateResult {
+  #disk(server: ServerView, raw: FrameServer): TemplateResult {
     const { t } = this;
+    const { durable, disk, restoreLatencyMs } = server;
+    const snapshot = isRestoring(raw) && disk.waiting > 0 ? null : server.snapshot;
     const words = t.inspect;
     // The engine does not report the term of the last persisted entry; it is known when disk and memory agree.
     const isSynced = durable.lastIndex === raw.lastIndex && disk.waiting === 0;
@@ -107,6 +111,7 @@ export class InspectorView extends PanelView {
         ${field('currentTerm', durable.currentTerm)} ${field('votedFor', this.#name(durable.votedFor))}
         ${field(words.lastEntry, last)} ${snapshot ? field(t.snapshot, t.snapshotFact(snapshot)) : nothing}
         ${disk.lies ? field('fsync', words.unreliable) : nothing}
+        ${restoreLatencyMs > 0 ? field(words.restoreTime, exactMs(restoreLatencyMs)) : nothing}
       </dl>
     `;
   }
@@ -118,6 +123,7 @@ export class InspectorView extends PanelView {
     const heading = html`<h4>${words.inMemory}</h4>`;
     if (server.status === 'crashed') return html`${heading}<p class="quiet">${words.lost}</p>`;
     const { durable, currentTerm, votedFor } = server;
+    const { firstRetainedIndex: first, lastIncludedIndex } = raw;
     const unsaved = (name: string, value: string | number) =>
       field(name, html`${value} <span class="unsaved">${words.notOnDisk}</span>`);
     const state = Object.entries(server.state).map(([key, value]) => html`<code>${key} = ${value}</code> `);
@@ -128,6 +134,8 @@ export class InspectorView extends PanelView {
         ${field(t.leaderKnown, this.#name(server.leader))} ${field(t.voters, t.configuration(server.configuration))}
         ${field(t.stateMachine, state.length === 0 ? t.empty : state)}
         ${server.snapshotBegun === null ? nothing : field(t.takingSnapshot, t.upTo(server.snapshotBegun))}
+        ${isRestoring(raw) ? field(words.restoring, t.upTo(lastIncludedIndex)) : nothing}
+        ${first <= lastIncludedIndex ? field(words.kept, first < lastIncludedIndex ? `${first}–${lastIncludedIndex}` : first) : nothing}
         ${server.lease === null ? nothing : field(t.lease, server.lease ? t.leaseHeld : t.none)}
         ${currentTerm === durable.currentTerm ? nothing : unsaved('currentTerm', currentTerm)}
         ${votedFor === durable.votedFor ? nothing : unsaved('votedFor', this.#name(votedFor))}

@@ -23,6 +23,11 @@ const permille = (value: number): number => Math.round(value * 10);
 
 const serverChoices = (server: number): Choice[] => [
   { name: 'snapshot', action: () => ({ type: 'snapshot', server }) },
+  {
+    name: 'snapshotKeeping',
+    parameter: { initial: 2, min: 0, max: 1_000, unit: '' },
+    action: (keep) => ({ type: 'snapshot', server, keep }),
+  },
   { name: 'transfer', action: () => ({ type: 'transferLeadership', target: server }) },
   { name: 'addLearner', action: () => ({ type: 'changeMembership', addLearner: server }) },
   { name: 'addVoter', action: () => ({ type: 'changeMembership', addVoter: server }) },
@@ -44,6 +49,7 @@ const serverChoices = (server: number): Choice[] => [
   { name: 'unreliableFsync', action: () => ({ type: 'setDiskLies', server, on: true }) },
   { name: 'reliableFsync', action: () => ({ type: 'setDiskLies', server, on: false }) },
   { name: 'applyLatency', parameter: ms(20, 10_000), action: (ms) => ({ type: 'setApplyLatency', server, ms }) },
+  { name: 'restoreLatency', parameter: ms(1_000, 10_000), action: (ms) => ({ type: 'setRestoreLatency', server, ms }) },
 ];
 
 const linkChoices = (a: number, b: number): Choice[] => [

@@ -1,5 +1,6 @@
 import { withoutRepeatedCalls } from '../../analysis/events/event-rows.js';
 import type { Action, EventView, Marker, ViolationView } from '../../analysis/index.js';
+import { compactionBehind } from '../../analysis/logs/snapshot-need.js';
 import type { Run } from '../../engine/run.js';
 
 /** The events that explain one event, oldest first. */
@@ -12,6 +13,7 @@ export interface Chain {
 /**
  * The causes of an event. A missing message causes nothing, so the engine's chain never holds the partition behind a violation:
  * for a violation, and for the reply that reveals it, the link faults in force and the election that its server missed are added.
+ * So is the compaction that made a snapshot necessary.
  */
 export function chainOf(run: Run, id: number, markers: readonly Marker[], violations: readonly ViolationView[]): Chain {
   const causes = run.explain(id);
@@ -20,7 +22,8 @@ export function chainOf(run: Run, id: number, markers: readonly Marker[], violat
     ({ event, step }) => event === id || (last?.kind === 'returned' && step === last.step),
   );
   const before = markers.filter((marker) => marker.id < id);
-  const ids = violation ? [...linkFaults(before), ...missedElection(violation, before)].map((marker) => marker.id) : [];
+  const faults = violation ? [...linkFaults(before), ...missedElection(violation, before)] : [];
+  const ids = [...faults, compactionBehind(run, causes)].flatMap((one) => one?.id ?? []);
   const background = new Set(ids.filter((one) => !causes.some((cause) => cause.id === one)));
   const added = [...background].flatMap((one) => run.explain(one).slice(-1));
   return { events: withoutRepeatedCalls([...causes, ...added].sort((a, b) => a.id - b.id)), background };

@@ -11,7 +11,7 @@ type Form = (string | 0)[] | { length?: number } | string | boolean | null;
 export type Columns = (Form | number)[][];
 
 /** Objects whose keys are ids that keep growing. */
-const TABLE = /\.(messages|entries|operations)$/;
+const TABLE = /\.(messages|entries|retained|operations)$/;
 /** These are written relative to the time of their step. */
 const TIME = /(?<!timeout|Latency)Ms$/;
 /** These are written relative to their previous value. */

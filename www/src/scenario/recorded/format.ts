@@ -141,6 +141,7 @@ export function shapesFor(size: number, voters: number) {
   const none = value(serverList, []);
   const kind = is.oneOf(...KIND_NAMES);
   const entryKind = is.oneOf('noop', 'command', 'configuration');
+  const entry = fields({ term: value(whole), kind: value(entryKind), text: value(text) });
   const configuration = having({
     voters: serverList,
     votersOutgoing: serverList,
@@ -193,6 +194,7 @@ export function shapesFor(size: number, voters: number) {
     durable: fields({ currentTerm: count, votedFor: nullable(server), lastIndex: count }),
     disk: fields({ minLatencyMs: duration, maxLatencyMs: duration, waiting: count, lies: flag }),
     applyLatencyMs: duration,
+    restoreLatencyMs: duration,
     unapplied: count,
     state: table(text, value(text), 100),
     stateTruncated: flag,
@@ -219,13 +221,15 @@ export function shapesFor(size: number, voters: number) {
         configuration,
       }),
     ),
+    keepsEntries: flag,
     snapshotBegun: nullable(whole),
     modified: flag,
     progress: list(progress, size),
     log: fields({
       lastIncludedIndex: count,
       lastIncludedTerm: count,
-      entries: list(fields({ term: value(whole), kind: value(entryKind), text: value(text) }), MAX_ITEMS),
+      entries: list(entry, MAX_ITEMS),
+      retained: table(checkId, entry, MAX_ITEMS),
     }),
     details,
     timer: nullable(is.oneOf('election', 'heartbeat')),

@@ -70,7 +70,7 @@ function expectEqualRuns(recorded: RecordedRun, cluster: Cluster, name: string) 
     const got = answers(recorded, since, isWhole);
     expectSame(got, answers(cluster, since, isWhole), `${name}: step ${step}`);
     const { header } = recorded.frame();
-    const ends = got.logs.map((log) => ({ ...log, firstIndex: 0, entries: log.entries.slice(-TAIL) }));
+    const ends = got.logs.map((log) => ({ ...log, firstIndex: 0, entries: log.entries.slice(-TAIL), retained: [] }));
     if (header.logVersion === logVersion) expectSame(ends, logs, `${name}: logs without a new version at ${step}`);
     since = header.events;
     logVersion = header.logVersion;
@@ -131,6 +131,28 @@ test('a run by hand is recorded on its current branch, and stays where it was', 
   expect(answers(cluster)).toEqual(before);
   cluster.seek(cluster.frame().header.headStep);
   expectEqualRuns(RecordedRun.parse(text), cluster, 'by hand');
+});
+
+test('kept entries and a slow restore are recorded', async () => {
+  using cluster = await Cluster.create({ servers: 3, seed: 1 });
+  for (const action of [
+    { type: 'timeout', server: 1 },
+    { type: 'crash', server: 3 },
+    { type: 'propose', server: 1, command: 'x=1' },
+    { type: 'propose', server: 1, command: 'x=2' },
+    { type: 'snapshot', server: 1, keep: 1 },
+    { type: 'snapshot', server: 2, keep: 2 },
+    { type: 'setRestoreLatency', server: 3, ms: 200 },
+    { type: 'restart', server: 3 },
+    { type: 'propose', server: 1, command: 'x=3' },
+    { type: 'snapshot', server: 1, keep: 2 },
+    { type: 'crash', server: 2 },
+  ] satisfies Action[]) {
+    cluster.act(action);
+    cluster.advance(100);
+  }
+  expect(cluster.log(1).retained.map(({ text }) => text)).toEqual(['x=2', 'x=3']);
+  expectEqualRuns(RecordedRun.parse(record(cluster)), cluster, 'kept entries');
 });
 
 test('it moves as the engine does, forwards, backwards and between steps', async () => {

@@ -57,7 +57,8 @@ export class RecordedState implements RunState {
   }
 
   log(server: ServerRef, first = 1, count = Infinity): LogWindow {
-    const { lastIncludedIndex, lastIncludedTerm, entries } = this.#server(server).log;
+    const { log } = this.#server(server);
+    const { lastIncludedIndex, lastIncludedTerm, entries } = log;
     const firstIndex = Math.max(first, lastIncludedIndex + 1);
     const start = firstIndex - lastIncludedIndex - 1;
     return {
@@ -67,6 +68,7 @@ export class RecordedState implements RunState {
       firstIndex,
       lastIndex: lastIncludedIndex + entries.length,
       entries: entries.slice(start, start + count).map((entry, i) => ({ index: firstIndex + i, ...entry })),
+      retained: retainedEntries(log, first, count),
     };
   }
 
@@ -77,6 +79,7 @@ export class RecordedState implements RunState {
     const record = {
       id: serverId(server),
       ...view,
+      firstRetainedIndex: firstRetainedIndex(log),
       state: Object.fromEntries([...state].sort(([a], [b]) => (a < b ? -1 : 1))),
       // Copied, because the next step changes them in place.
       durable: { ...durable },
@@ -251,6 +254,22 @@ export class RecordedState implements RunState {
   }
 }
 
+const firstRetainedIndex = ({ lastIncludedIndex, retained }: Server['log']): number =>
+  Math.max(1, lastIncludedIndex + 1 - retained.size);
+
+function retainedEntries(log: Server['log'], first: number, count: number): LogWindow['retained'] {
+  const start = Math.max(first, firstRetainedIndex(log));
+  const length = Math.min(count, log.lastIncludedIndex + 1 - start);
+  return Array.from({ length }, (_, i) => start + i).flatMap((index) => {
+    const entry = log.retained.get(String(index));
+    return entry ? { index, ...entry } : [];
+  });
+}
+
+/** A run of a program whose state machine was not observed leaves out `lastApplied`. Its servers are not restoring. */
+const lastApplied = ({ status, lastApplied, unapplied, log }: Server): number =>
+  status === 'crashed' || unapplied > 0 ? lastApplied : Math.max(lastApplied, log.lastIncludedIndex);
+
 function frameServer(server: Server, id: number, timeMs: number): FrameServer {
   const { lastIncludedIndex, lastIncludedTerm, entries } = server.log;
   const bits = (ids: readonly number[]) => ids.reduce((set, one) => set | (1 << (one - 1)), 0);
@@ -262,7 +281,7 @@ function frameServer(server: Server, id: number, timeMs: number): FrameServer {
     votedFor: server.votedFor ?? 0,
     leader: server.leader ?? 0,
     commitIndex: server.commitIndex,
-    lastApplied: server.lastApplied,
+    lastApplied: lastApplied(server),
     lastIndex: lastIncludedIndex + entries.length,
     lastTerm: entries.at(-1)?.term ?? lastIncludedTerm,
     lastIncludedIndex,
@@ -279,5 +298,7 @@ function frameServer(server: Server, id: number, timeMs: number): FrameServer {
     transferTarget: server.transferBlock?.target ?? 0,
     diskLatencyMs: server.disk.maxLatencyMs,
     diskLies: Number(server.disk.lies),
+    firstRetainedIndex: firstRetainedIndex(server.log),
+    keepsEntries: Number(server.keepsEntries),
   };
 }

@@ -19,6 +19,8 @@ import { findPartitionGroups } from '../../../ui/cluster/facts.js';
 import type { MenuContent, MenuItem } from '../../../ui/controls/menu.js';
 
 const DELAY_MS = 50;
+const KEPT_ENTRIES = 2;
+const SLOW_RESTORE_MS = 1_000;
 
 type Words = Strings['cluster']['menu'];
 type Name = { [K in keyof Words]: Words[K] extends string ? K : never }[keyof Words];
@@ -101,12 +103,9 @@ export function buildMenu(selection: Selection, context: MenuContext): MenuConte
       item('readLocal', () => send(buildRequest(context, 'clientRead', server, 'local')), down),
     ];
     if (design) return { title: t.serverName(server), groups: [faults, requests, ...inPanels()] };
+    const cannotCompact = { disabled: status !== STATUS.up || lastApplied <= lastIncludedIndex };
     const operations = [
-      act(
-        'snapshot',
-        { type: 'snapshot', server },
-        { disabled: status !== STATUS.up || lastApplied <= lastIncludedIndex },
-      ),
+      act('snapshot', { type: 'snapshot', server }, cannotCompact),
       act(
         'transfer',
         { type: 'transferLeadership', target: server },
@@ -119,7 +118,8 @@ export function buildMenu(selection: Selection, context: MenuContext): MenuConte
     const title = t.serverName(server);
     const all = [faults, requests, operations, ...inPanels(why, more)];
     if (!context.hasStaging) return { title, groups: all };
-    const { menu, electHint, replicateHint, wipeHint, forceHint } = stagingLabels(t);
+    const labels = stagingLabels(t);
+    const { menu, electHint, replicateHint, wipeHint, forceHint } = labels;
     const stagingItem = (name: keyof typeof menu, kind: 'elect' | 'replicate', hint: string): MenuItem => ({
       name,
       label: menu[name],
@@ -153,10 +153,27 @@ export function buildMenu(selection: Selection, context: MenuContext): MenuConte
       run: () => send(action),
       disabled: isDiskEmpty,
     });
+    const snapshotKeeping: MenuItem = {
+      name: 'snapshotKeeping',
+      label: labels.snapshotKeeping(KEPT_ENTRIES),
+      hint: labels.keepHint,
+      run: () => send({ type: 'snapshot', server, keep: KEPT_ENTRIES }),
+      ...cannotCompact,
+    };
+    const setRestoreTime = (ms: number) => () => send({ type: 'setRestoreLatency', server, ms });
+    const restore: MenuItem =
+      run.inspect(server).restoreLatencyMs > 0
+        ? { name: 'instantRestore', label: labels.instantRestore, run: setRestoreTime(0) }
+        : {
+            name: 'slowRestore',
+            label: labels.slowRestore,
+            hint: labels.slowRestoreHint(SLOW_RESTORE_MS / 1_000),
+            run: setRestoreTime(SLOW_RESTORE_MS),
+          };
     const rest = [
       named('pause'),
       [act('propose', proposal, { disabled: down.disabled || role !== ROLE.leader })],
-      named('snapshot'),
+      [...named('snapshot'), snapshotKeeping, restore],
       [diskItem({ type: 'wipe', server }, wipeHint), diskItem({ type: 'force', servers: [server] }, forceHint)],
       ...inPanels(why, more),
     ].filter(({ length }) => length > 0);
