@@ -45,8 +45,8 @@ export async function withRun<T>(
 ): Promise<T> {
   const run = await openCluster(source);
   try {
-    // A link may have been made before its script had played that far.
-    if (until !== undefined && until > run.frame().header.headStep) captionMoments(run);
+    // A scenario that has not begun has no steps to seek to.
+    if (until && run.frame().header.headStep === 0) captionMoments(run);
     const { step, headStep } = run.frame().header;
     if (until !== undefined && until !== step) run.seek(Math.min(until, headStep));
     if (until !== undefined && until < headStep) run.fork();

@@ -336,7 +336,7 @@ test('a link to a built-in lesson keeps its captions, whatever the figure’s en
 
 test('the labels and notes of a text’s later lines are not published', async () => {
   using run = await openCluster({
-    script: 'servers 3\nelect S1\n> One.\nappend secret1x\nnote S1 secret2x\n> Two.',
+    script: 'servers 3\nelect S1\n> One.\nappend secret1x\nnote S1 secret2x\n> Then secret3x.',
   });
   run.seek(captionMoments(run)[0]?.step ?? expect.unreachable());
   const { choices } = await withCaptions(choicesFor(new URL(await postUrl(run, HOME))), 'en');

@@ -59,7 +59,10 @@ async function playedRun(choices: Choices, figure: BuiltFigure): Promise<Played 
   return withRun(sourceOf(run), annotations.until, async (cluster) => {
     const cut = moveToCut(cluster, end, annotations.until);
     const until = cut ? cut.step : annotations.until;
-    const captions = annotations.captions.filter((one) => !cut || isShown(one, cut, cluster));
+    const { headStep } = cluster.frame().header;
+    // The post of a script that was left halfway also lists the captions that it has not reached.
+    const isReached = ({ replaces, step = 0 }: Caption) => !(replaces && until && step > headStep);
+    const captions = annotations.captions.filter((one) => (cut ? isShown(one, cut, cluster) : isReached(one)));
     const link = await linkUntilNow(cluster, until, src);
     // A run that is too long for a link stays in its file.
     const shown = isLink || link.length <= MAX_HASH ? link : src;
