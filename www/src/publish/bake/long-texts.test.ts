@@ -1,6 +1,10 @@
 // A text that is too long is refused before its lines are read.
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { en } from '../../i18n/en/index.js';
+import { withPanelWords } from '../../i18n/index.js';
+import { openFile } from '../../store/sources/files.js';
+import { openSource } from '../../store/sources/source.js';
 import { compile, record } from '../markdown/recorder.js';
 import { attributesOf, blocksIn } from './page/blocks.js';
 
@@ -24,4 +28,15 @@ test('Markdown and JSON do not count', async () => {
   await expect(compile(`{ /* ${long} */ "cluster": { "servers": 3 } }`)).resolves.toMatchObject({
     cluster: { servers: 3 },
   });
+});
+
+test('a large JSON scenario is refused before it is parsed, wherever it comes from', async () => {
+  const json = `{"cluster": {"servers": 3}, "script": [${'{},\n'.repeat(1_100_000)}{}]}`;
+  const t = await withPanelWords(en);
+  using parse = vi.spyOn(JSON, 'parse');
+  expect(() => attributesIn(json, 'a.json')).toThrow('more than 4 MiB');
+  const openFileOf = (text: string) => openFile(new File([text], 'a.json'), t);
+  for (const open of [record, compile, openFileOf, (text: string) => openSource({ text })])
+    await expect(open(json)).rejects.toThrow('more than 4 MiB');
+  expect(parse.mock.calls.filter(([text]) => text.length >= json.length)).toHaveLength(0);
 });

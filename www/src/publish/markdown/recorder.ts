@@ -7,7 +7,7 @@ import { withLineEndAdvice } from '../../scenario/text-form/advice/line-ends.js'
 import { optionsIn } from '../../scenario/text-form/options.js';
 import { withoutButtons } from '../../scenario/text-form/parser/buttons.js';
 import { checkLength, parse } from '../../scenario/text-form/parser/parse.js';
-import { isTextFormInPlace, openSource } from '../../store/sources/source.js';
+import { isTextFormInPlace, openSource, refuseLargeJson } from '../../store/sources/source.js';
 import { type RecordFigureOptions, recordFigure, toDataUrl } from '../record-figure.js';
 import type { Attributes } from './markup.js';
 import { checkOptions, inOptionLine } from './options.js';
@@ -55,6 +55,7 @@ export const messageOf = (error: unknown, file: string): string => inFile(failur
 /** Throws what the parser would, before anything reads each line of a huge text. */
 export function refuseLongText(text: string): void {
   if (isTextFormInPlace(text)) checkLength(text);
+  else refuseLargeJson(text);
 }
 
 async function withOptions<T>(text: string, use: (options: Attributes) => Promise<T>): Promise<T> {

@@ -23,6 +23,16 @@ const TEXT_FORM = /^\s*(>|(servers|scenario|elect|timeout|write|read|partition|i
 /** Syntax that only JSON and histories have. */
 const NOT_TEXT_FORM = /^\s*([[{(]|\/\*)|:invoke/m;
 
+/** The engine's limit. Recordings, recorded runs and traces may be larger. */
+export const MAX_SCENARIO_MIB = 4;
+const SCENARIO_FIELD = /"(script|cluster)"\s*:/;
+/** What a document has that holds a scenario. */
+const STORED_RUN_FIELD = /"(scenario|format)"\s*:/;
+
+/** Whether JSON is a scenario past its limit. It is not parsed, which could take seconds and hundreds of megabytes. */
+export const isLargeScenario = (json: string): boolean =>
+  json.length > MAX_SCENARIO_MIB * 2 ** 20 && SCENARIO_FIELD.test(json) && !STORED_RUN_FIELD.test(json);
+
 /** Whether a text is meant as a recorded run, even if it is too damaged to be parsed. */
 export const isRecordedRun = (text: string): boolean => /^\s*\{/.test(text) && RUN_FORMAT.test(text);
 
@@ -38,6 +48,7 @@ export function detectKind(name: string, text: string): Detected {
     return { is: 'fenced' };
   const isJson = JSON_START.test(head) || (/\.jsonc?$/i.test(name) && !head.includes(':invoke'));
   if (!isJson || JSON_HISTORY.test(head)) return { is: 'history' };
+  if (isLargeScenario(text)) return { is: 'scenario' };
   try {
     return { is: kindOf(parseJsonc(text)) ?? 'foreign' };
   } catch (error) {

@@ -24,7 +24,7 @@ test('a compressed file in src is refused, with the remedy', async () => {
 
 test.each([
   ['jsonTooDeep', '128 levels', `{"script": ${'['.repeat(1_000_000)}${']'.repeat(1_000_000)}}`],
-  ['jsonTooLarge', '16 MiB', `{"script": [${'{},'.repeat(6_000_000)}{}]}`],
+  ['jsonTooLarge', '16 MiB', `{"scenario": {}, "branches": [${'{},'.repeat(6_000_000)}{}]}`],
 ])('JSON past a limit is refused as %s, by the name of that limit', async (reason, limit, script) => {
   const failure = await openSource({ script }).then(() => expect.unreachable(), failureOf);
   expect(failure).toMatchObject({ reason, message: expect.stringContaining(limit) });

@@ -1,6 +1,7 @@
 // Refuses a `raft` block of megabytes before its page is parsed, because the parser needs tens of bytes for each character.
 
 import { MAX_CHARACTERS } from '../../../scenario/text-form/parser/parse.js';
+import { MAX_SCENARIO_MIB } from '../../../store/sources/file-kind.js';
 import { refuseLongText } from '../../markdown/recorder.js';
 import { codeBlocks, isMarked, isOptedOut, textOfBlock } from './find.js';
 import { first, PRE_ELEMENTS, parseHtml } from './html.js';
@@ -9,8 +10,7 @@ import { first, PRE_ELEMENTS, parseHtml } from './html.js';
 const SAMPLE_LENGTH = 1_000_000;
 /** Marks a block that has been cut. Its value is the block's offset in the whole page. */
 const CUT = 'data-raft-cut';
-/** The engine's limit. */
-const MAX_SCENARIO_BYTES = 4 << 20;
+const MAX_SCENARIO_BYTES = MAX_SCENARIO_MIB * 2 ** 20;
 /** A recording, a recorded run and a link may be larger than a scenario. */
 const STORED_RUN = /^\s*#v\d+:|"(scenario|format)"\s*:/;
 
