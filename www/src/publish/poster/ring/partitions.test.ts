@@ -10,7 +10,7 @@ import { LIGHT } from '../colours.js';
 
 const SPLIT = 'elect S1; partition S1 S3 | S2 S4 S5; elect S4';
 const WALL = '[stroke-dasharray="7 5"]';
-const CUT = '[stroke-dasharray="3 4"]';
+const CUT = '[stroke-dasharray="3 7"]';
 const INTACT = `[stroke="${LIGHT['line-strong']}"][stroke-opacity="0.35"]`;
 
 describe.each(['picture', 'poster'])('in a %s', (kind) => {
@@ -40,6 +40,19 @@ describe.each(['picture', 'poster'])('in a %s', (kind) => {
     const { lines, alternative } = await draw('elect S1; cut S2 -> S1');
     expect([WALL, CUT, `[stroke="${LIGHT['line-strong']}"][stroke-width="1.5"]`].map(lines)).toEqual([0, 1, 1]);
     expect(alternative).toContain('Cut links: S2 → S1.');
+  });
+
+  test('held, flapping and lossy links are drawn and described', async () => {
+    const faults = [
+      '{"type": "holdLink", "a": 2, "b": 3}',
+      '{"type": "flap", "a": 3, "b": 4, "upMs": 900, "downMs": 100}',
+      '{"type": "setLoss", "a": 4, "b": 5, "permille": 300}',
+    ];
+    const { lines, alternative } = await draw(`servers A B C D E; elect A; do ${faults.join('; do ')}`);
+    const sign = `[stroke="${LIGHT.ink}"][stroke-width="2.5"]`;
+    const [bars, zigzag, dots] = [`${sign}[d*="V"]`, `${sign}[d*="L"]`, '[stroke-dasharray="0.1 5.5"]'];
+    expect([bars, zigzag, dots, INTACT].map(lines)).toEqual([2, 1, 1, 7]);
+    expect(alternative).toMatch(/Link B – C, .*Link C – D, /);
   });
 
   test.each(['ring', 'logs'])('the view "%s" tells two leaders apart', async (show) => {

@@ -12,6 +12,7 @@ import type { CoreStrings } from '../../../i18n/index.js';
 import { type Highlight, targetsOf } from '../../../scenario/presentation/highlight.js';
 import { type Geometry, type Point, serverPosition } from '../geometry/geometry.js';
 import { APART, alongLink, besideLink, linkPath, tip } from '../geometry/link-path.js';
+import { distance } from '../geometry/walls.js';
 import type { DrawnLabel, LabelContext } from '../labels/drawn-label.js';
 import { IMPORTANCE } from '../labels/placement.js';
 import { baseline, MIN_FONT, sizeOf } from '../labels/spots.js';
@@ -21,12 +22,27 @@ import { cross } from './message-mark.js';
 
 const BARS = 'M-3 -6V6M3 -6V6';
 const ZIGZAG = 'M-8 3L-4 -4L0 3L4 -4L8 3';
+/** Where a direction has its arrowhead, as a fraction of the link, unless that is under the receiver. */
+const TIP_AT = 0.78;
+/** The least room between an arrowhead and its receiver, and between it and the sign. */
+const TIP_GAP_PX = 4;
+const SIGN_GAP_PX = 14;
+/** A fault in only one direction has its sign nearer to the receiver. */
+const ONE_WAY_SIGN_AT = 0.66;
 /** On a stage that is narrower or has more servers than this, only a selected or highlighted link shows its latency and loss. */
 const TIGHT_WIDTH = 420;
 const TIGHT_SERVERS = 7;
 /** In a figure, which no reader need tap, up to this many directions show them on any stage. */
 const FEW_DIRECTIONS = 4;
 const FAULTS = ['cut', 'held', 'flapping', 'slow', 'lossy'] as const;
+
+/** One line of a link, as the figure and the poster draw it. */
+export interface Way {
+  faults: (typeof FAULTS)[number][];
+  line: string;
+  /** The arrowhead, if the line stands for only one direction, and the sign of its fault. */
+  symbols: { name: 'tip' | 'sign'; d: string; at: Point }[];
+}
 
 export interface LinksState {
   frame: Frame;
@@ -57,7 +73,7 @@ export function directionState(
   };
 }
 
-function describeLink(a: number, b: number, state: LinksState, geometry: Geometry) {
+export function describeLink(a: number, b: number, state: LinksState, geometry: Geometry) {
   const { selection } = state;
   const selected = selection?.kind === 'link' && selection.a === a && selection.b === b;
   const highlighted = targetsOf(state.highlight, 'link').some((link) => link.a === a && link.b === b);
@@ -70,10 +86,31 @@ function describeLink(a: number, b: number, state: LinksState, geometry: Geometr
   if (!isAlike) ways.push([back, to, from]);
   const isWalled =
     geometry.walls.length > 0 && !geometry.groups.some((group) => group.includes(a) && group.includes(b));
-  return { selected, highlighted, from, to, there, back, isAlike, ways, isWalled };
+  const isWhole = isAlike && Object.values(there).every((value) => value === false || value === null);
+  return { selected, highlighted, from, to, there, back, isAlike, ways, isWalled, isWhole };
 }
 
-/** The link between two servers: one line, or one for each direction if they differ. See `unlinkedServers` for `unlinked`. */
+/** The lines of a link: one, or one for each direction if they differ. */
+export function waysOf({ ways, isAlike }: ReturnType<typeof describeLink>, { radius }: Geometry): Way[] {
+  const aside = isAlike ? 0 : APART;
+  return ways.map(([state, from, to]) => {
+    const length = distance(from, to);
+    const tipAt = Math.min(TIP_AT, 1 - (radius + TIP_GAP_PX) / length);
+    const signAt = isAlike ? 0.5 : Math.min(ONE_WAY_SIGN_AT, tipAt - SIGN_GAP_PX / length);
+    const sign = state.cut ? cross(5) : state.held ? BARS : state.flapping ? ZIGZAG : '';
+    const symbols: Way['symbols'] = [
+      { name: 'tip', d: isAlike ? '' : tip(from, to), at: alongLink(from, to, aside, tipAt) },
+      { name: 'sign', d: sign, at: alongLink(from, to, aside, signAt) },
+    ];
+    return {
+      faults: FAULTS.filter((name) => state[name]),
+      line: linkPath(from, to, aside, state.slow),
+      symbols: symbols.filter(({ d }) => d),
+    };
+  });
+}
+
+/** The link between two servers. See `unlinkedServers` for `unlinked`. */
 export function linkMark(
   a: number,
   b: number,
@@ -83,8 +120,8 @@ export function linkMark(
   unlinked: readonly number[],
 ) {
   const { interactive } = state;
-  const { selected, highlighted, from, to, there, back, isAlike, ways, isWalled } = describeLink(a, b, state, geometry);
-  const isWhole = isAlike && Object.values(there).every((value) => value === false || value === null);
+  const link = describeLink(a, b, state, geometry);
+  const { selected, highlighted, from, to, there, back, isWalled, isWhole } = link;
   const cut = there.cut && back.cut ? 'cut' : there.cut ? 'cut-there' : back.cut ? 'cut-back' : '';
   const classes = [
     'link',
@@ -99,7 +136,7 @@ export function linkMark(
       aria-hidden=${state.style.speaksOfServers && isWhole && !highlighted ? 'true' : nothing}
       aria-label=${t.cluster.linkLabel(a, b, there, back)} aria-pressed=${selected} aria-haspopup=${interactive ? 'menu' : nothing}>
     <path class="target" d=${linkPath(from, to, 0, false)}></path>
-    ${ways.map((one) => drawDirection(...one, isAlike))}
+    ${waysOf(link, geometry).map(drawWay)}
   </g>`;
   return { key: `${a} ${b}`, line };
 }
@@ -132,14 +169,9 @@ export function linkLabels(state: LinksState, context: LabelContext): DrawnLabel
   return ids.flatMap((a) => ids.flatMap((b) => (a < b && (differs(a, b) || differs(b, a)) ? labelsOf(a, b) : [])));
 }
 
-function drawDirection(state: WayState, from: Point, to: Point, isBoth: boolean): SVGTemplateResult {
-  const aside = isBoth ? 0 : APART;
-  const sign = state.cut ? cross(5) : state.held ? BARS : state.flapping ? ZIGZAG : '';
-  const at = (fraction: number) => translate(alongLink(from, to, aside, fraction));
-  // A fault in only one direction has its sign nearer to the receiver.
-  return svg`<g class=${['way', ...FAULTS.filter((name) => state[name])].join(' ')}>
-    <path class="line" d=${linkPath(from, to, aside, state.slow)}></path>
-    ${isBoth ? nothing : svg`<path class="tip" d=${tip(from, to)} transform=${at(0.78)}></path>`}
-    ${sign ? svg`<path class="sign" d=${sign} transform=${at(isBoth ? 0.5 : 0.66)}></path>` : nothing}
+function drawWay({ faults, line, symbols }: Way): SVGTemplateResult {
+  return svg`<g class=${['way', ...faults].join(' ')}>
+    <path class="line" d=${line}></path>
+    ${symbols.map(({ name, d, at }) => svg`<path class=${name} d=${d} transform=${translate(at)}></path>`)}
   </g>`;
 }

@@ -41,7 +41,13 @@ export function lossMarks(losses: readonly Loss[], context: LabelContext): LossM
     });
 }
 
-/** A lost message: its outline, crossed out, fading with simulated time. */
+/** A lost message fades with simulated time. It does so in steps, because a film stores each of its looks. */
+export function lossOpacity(loss: Loss, timeMs: number): number {
+  const age = Math.min(1, Math.max(0, (timeMs - loss.timeMs) / LOSS_SHOWN_MS));
+  return Number((1 - 0.65 * age).toFixed(1));
+}
+
+/** A lost message: its outline, crossed out. */
 export function drawLoss(
   { loss, at, why: [why] }: LossMark,
   timeMs: number,
@@ -49,8 +55,7 @@ export function drawLoss(
   { message: size }: Geometry,
 ): SVGTemplateResult {
   const look = lookOf(loss);
-  const age = Math.min(1, Math.max(0, (timeMs - loss.timeMs) / LOSS_SHOWN_MS));
-  return svg`<g class="loss ${look.family} ${loss.why}" transform=${translate(at)} opacity=${(1 - 0.65 * age).toFixed(2)}>
+  return svg`<g class="loss ${look.family} ${loss.why}" transform=${translate(at)} opacity=${lossOpacity(loss, timeMs)}>
     <path class="shape" d=${bodyPath(look.shape, size)}></path>
     <path class="cross" d=${cross(size * 0.6)}></path>
     ${why ? drawLabel(why, placement) : nothing}
