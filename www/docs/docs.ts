@@ -43,6 +43,13 @@ dialog.addEventListener('keydown', (event) => {
 const pages = document.querySelector('#pages') as HTMLElement;
 pages.scrollTop = (pages.querySelector<HTMLElement>('[aria-current]')?.offsetTop ?? 0) - pages.clientHeight / 2;
 
+// The site's search links here with the words that it did not find.
+const linkedQuery = new URLSearchParams(location.hash.slice(1)).get('search');
+if (linkedQuery !== null) {
+  input.value = linkedQuery;
+  open();
+}
+
 function open(): void {
   dialog.showModal();
   input.select();

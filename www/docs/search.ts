@@ -24,6 +24,9 @@ const EXCERPT = { before: 40, length: 160 };
 /** A version or section number, a run of Chinese characters, or a word. */
 const WORD = /\d+(?:\.\d+)+|\p{Script=Han}+|(?:(?!\p{Script=Han})[\p{L}\p{N}])+/gu;
 
+/** Words with these prefixes are written with a hyphen, a space or neither: `sub-path`, `pre vote`. */
+const PREFIX = /\b(sub|pre)[- ](?=[a-z])/g;
+
 const STOP_WORDS = new Set(
   `a an and are as at be by can do does for from how i if in is it me my of on or
   that the there this to was what when where which why will with you your`.split(/\s+/),
@@ -53,7 +56,8 @@ export function createSearch(sections: Section[]): (query: string) => Hit[] {
 
 /** Reduces English words to their stems. Chinese has no spaces, so it is split into overlapping pairs of characters. */
 function tokenize(text: string): string[] {
-  return (text.toLowerCase().match(WORD) ?? []).flatMap((word) => {
+  const spelt = text.toLowerCase().replace(PREFIX, '$1');
+  return (spelt.match(WORD) ?? []).flatMap((word) => {
     if (/^\p{Script=Han}{2}/u.test(word)) return [...word.matchAll(/(?=(..))/gu)].map(([, pair]) => pair as string);
     return STOP_WORDS.has(word) ? [] : stemmer(word);
   });

@@ -39,7 +39,7 @@ export function startSearchField(root: HTMLElement, language: () => Language): v
     if (!index) return show([], t.searchFailed);
     const { entries, onlyCommonWords } = index.search(input.value);
     if (entries.length > 0) show(entries, onlyCommonWords ? t.searchCommon : '');
-    else show([], onlyCommonWords ? t.searchCommonEmpty : t.searchEmpty);
+    else show([manualSearch(input.value.trim())], onlyCommonWords ? t.searchCommonEmpty : t.searchEmpty);
   }
 
   input.addEventListener('focus', update);
@@ -65,6 +65,14 @@ export function startSearchField(root: HTMLElement, language: () => Language): v
   list.addEventListener('click', () => setTimeout(() => input.blur()));
   addEventListener('hashchange', () => input.blur());
 }
+
+/** The manual has an index of its own. */
+const manualSearch = (query: string): Hit => ({
+  kind: 'page',
+  id: `docs/#${new URLSearchParams({ search: query })}`,
+  title: { en: BAR_STRINGS.en.searchManual, zh: BAR_STRINGS.zh.searchManual },
+  detail: { en: query, zh: query },
+});
 
 function hrefOf(kind: Hit['kind'], id: string, language: Language): string {
   // The bar's links to the Sandbox and the Lab keep the current run.

@@ -93,8 +93,8 @@ export const PAGES: Page[] = [
       zh: '文档（英文） · 把本站部署到任意静态托管服务',
     },
     keywords: {
-      en: 'hosting, self-host, deploy, deployment, static site, GitHub Pages, nginx, CDN, offline use',
-      zh: '部署, 托管, 自建, 静态网站, 离线使用',
+      en: 'hosting, self-host, deploy, deployment, static site, GitHub Pages, nginx, CDN, offline use, subpath, sub-path, subfolder, subdirectory, base path, base URL',
+      zh: '部署, 托管, 自建, 静态网站, 离线使用, 子路径, 子目录',
     },
   },
 ];

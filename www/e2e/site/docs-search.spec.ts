@@ -48,7 +48,11 @@ test('three quarters of the questions have an answer among the first three resul
   expect(missed.length, missed.map(([query]) => query).join('\n')).toBeLessThanOrEqual(QUESTIONS.length / 4);
 });
 
-test.each(['subpath', 'subfolder', 'subdirectory'])('"%s" finds the page on hosting', (word) => {
+test.each(['subpath', 'sub-path', 'sub path', 'base path'])('"%s" finds hosting first', (query) => {
+  expect(firstThree(query)[0]).toBe('hosting.html#subpath-or-base-path');
+});
+
+test.each(['subfolder', 'sub-folder', 'subdirectory'])('"%s" finds the page on hosting', (word) => {
   expect(firstThree(word).join(' ')).toContain('hosting.html');
 });
 

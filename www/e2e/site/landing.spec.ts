@@ -60,7 +60,7 @@ test('the search says in both languages that only a common word matched', async 
 
   await field.fill('what if a server yodels');
   await expect.poll(() => notice.textContent()).toMatch(/^No lesson was found: only a common word matched/);
-  await expect.poll(() => options.count()).toBe(0);
+  await expect.poll(() => options.locator('span').allTextContents()).toEqual(['Search the manual']);
   await field.fill('what if a leader yodels');
   await expect.poll(() => notice.textContent()).toMatch(/^Only a common word matched/);
   await expect.poll(spaceBelowNotice).toBeGreaterThanOrEqual(0);
@@ -73,6 +73,16 @@ test('the search says in both languages that only a common word matched', async 
   await chooseLanguage(page, 'zh');
   await field.fill('节点唱歌怎么办');
   await expect.poll(() => notice.textContent()).toContain('没有找到相关的课程：只匹配到常见词');
+  expect(problems).toEqual([]);
+});
+
+test('a search that finds nothing goes on in the manual', async () => {
+  const { page, problems } = await site.visit('');
+  const field = page.locator('.site-search input');
+  await field.fill('Wrangler');
+  await page.getByRole('option', { name: 'Search the manual' }).waitFor();
+  await field.press('Enter');
+  await expect.poll(() => page.locator('#search-dialog a b').first().textContent()).toBe('Cloudflare Pages');
   expect(problems).toEqual([]);
 });
 
