@@ -10,8 +10,8 @@ test.each([
   ['raft-playground', 'figure-8'],
   ['raft-contrast', 'write-all'],
 ])('without replaceSync, <%s> keeps its fallback content and throws nothing', async (tag, scenario) => {
-  const { page, problems } = await site.visit('404.html');
-  await page.evaluate(`delete CSSStyleSheet.prototype.replaceSync; import('./${tag}.js').then(() => {})`);
+  const { page, problems } = await site.visit('learn/glossary.html');
+  await page.evaluate(`delete CSSStyleSheet.prototype.replaceSync; import('../${tag}.js').then(() => {})`);
   const answers = page.evaluate(
     ({ tag, scenario }) => {
       const element = document.createElement(tag) as RaftPlayground;
