@@ -159,6 +159,8 @@ test('--dwarf serves its engine from its own folder, once it is built', async ()
   for (const file of files) expect(await (await ask(file)).text()).toBe(file);
   expect((await ask('raft_debug_bg.wasm')).headers.get('content-type')).toBe('application/wasm');
   expect(await (await ask('raft_debug.js')).text()).toBe('dist');
+  // Or the service worker would serve the engine that it has stored.
+  expect((await ask('build-id.txt')).status).toBe(403);
 });
 
 test('the manual names the browsers that the build is for', () => {

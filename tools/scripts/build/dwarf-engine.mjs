@@ -20,6 +20,8 @@ export class DwarfEngine {
   /** @type {import('vite').Connect.NextHandleFunction} */
   middleware = (request, response, next) => {
     const path = request.url?.split('?')[0] ?? '';
+    // As behind a login, the service worker then leaves its stored files alone, among which may be the other debug engine.
+    if (path === '/build-id.txt') return void response.writeHead(403, { 'Cache-Control': 'no-store' }).end();
     const type = CONTENT_TYPES.get(path);
     if (!type) return next();
     const file = this.#files.get(path);

@@ -3,7 +3,7 @@
 // The site is bundled with placeholders. The real files are added to dist/ later under stable names, so no chunk changes its
 // hash, and an open page can step into Rust without a reload.
 
-import { copyFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dist, generated } from './paths.mjs';
 import { forget } from './stamp.mjs';
@@ -25,6 +25,13 @@ export async function createGlue(module, hooks) {
 }
 `;
 
+/** @type {(file: string) => string} */
+const placeholderOf = (file) => `placeholder ${file}`;
+
+/** @type {(folder: string, file: string) => boolean} */
+export const isPlaceholder = (folder, file) =>
+  file.startsWith(WASM) && readFileSync(join(folder, file), 'utf8') === placeholderOf(file);
+
 export class LateDebugEngine {
   /** @type {string | null} Why the engine cannot be served. `raft.stepInto` puts it into its error. */
   #reason = 'The debug engine is still being built. Try again when npm start reports it.';
@@ -38,7 +45,7 @@ export class LateDebugEngine {
   /** Call it before the site is bundled. It also replaces an outdated engine, which would replay a run differently. */
   writePlaceholders() {
     forget(DEBUG.name);
-    for (const file of [WASM, `${WASM}.map`]) writeFileSync(join(this.#folders.generated, file), `placeholder ${file}`);
+    for (const file of [WASM, `${WASM}.map`]) writeFileSync(join(this.#folders.generated, file), placeholderOf(file));
     writeFileSync(join(this.#folders.generated, GLUE), PLACEHOLDER_GLUE);
   }
 

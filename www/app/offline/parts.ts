@@ -3,7 +3,7 @@
 /** Each part is stored whole when one of its files is first used. The patterns match paths relative to the site's root. */
 const PARTS = {
   manual: /^docs\//,
-  workshop: /^(raft_workshop_bg\.wasm|workshop\.js|assets\/(raft-worker|workshop-glue)-.*)$/,
+  debugger: /^raft_debug/,
   editor: /^assets\/(editor-entry|editor-theme|code-editor|text-editor|codemirror)-/,
   pictures: /^assets\/(picture-renderer|packer|meta-tags)-/,
   film: /^assets\/film-/,

@@ -42,8 +42,8 @@ const NOT_STORED_PAGE = `<!doctype html><html lang="en"><meta charset="utf-8"><m
 <meta name="color-scheme" content="light dark"><title>Offline · Raft playground</title>
 <body style="max-width: 600px; margin: 40px auto; padding: 0 20px; font: 16px/1.6 system-ui, sans-serif">
 <h1>This page is not available offline yet</h1>
-<p>Open it once while you are online, or choose More, Save for offline use. The lessons and the Sandbox are available.</p>
-<p lang="zh-Hans">这个页面还没有离线保存。请联网后打开一次，或选择“更多”里的“保存以供离线使用”。课程和沙盒可以正常使用。</p>
+<p>Open it once while you are online, or choose More, Save for offline use.</p>
+<p lang="zh-Hans">这个页面还没有离线保存。请联网后打开一次，或选择“更多”里的“保存以供离线使用”。</p>
 <p><a href="${self.registration.scope}">Raft playground</a></p>`;
 
 const { scope } = self.registration;
@@ -90,9 +90,12 @@ registerRoute(
   },
 );
 
-/** Resolves to whether the parts are stored. If the host has a newer build, that one's worker stores them. */
+/**
+ * Stores what is missing of the parts and of the first visit, and resolves to whether all of it is stored. If the host has a newer
+ * build, that one's worker stores it.
+ */
 async function storeParts(parts: Part[]): Promise<boolean> {
-  if (parts.length === 0) return true;
+  if (await ownCache.hasStored(parts)) return true;
   if (((await hostedBuild()) ?? BUILD.id) !== BUILD.id) return false;
   return ownCache.storeParts(parts).then(
     () => true,
@@ -122,7 +125,7 @@ async function download(request: Request, build: string): Promise<Response> {
 /** The URL of the site's file that a request means, or `null` if it is for something else on this host. */
 function fileAt({ origin, pathname }: URL): string | null {
   const url = origin + pathname;
-  // Chunks of other builds and the debug engine are not in this build's list.
+  // Chunks of other builds are not in this build's list, nor is a debug engine that `npm start` has added later.
   if (url.startsWith(ASSETS) || url === `${scope}raft_debug_bg.wasm`) return url;
   // Some hosts redirect `tabs.html` to `tabs`.
   const candidates = url.endsWith('/') ? [`${url}index.html`] : [url, `${url}.html`];

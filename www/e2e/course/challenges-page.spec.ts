@@ -177,20 +177,37 @@ test('a set prints as one blank page and one page of answers', { tags: 'chromium
   await expect.poll(async () => (await page.innerText('.key')).match(/The answer is/g)).toHaveLength(10);
 });
 
-test('challenges work offline after one visit, and exercises after their first use', { tags: 'chromium' }, async () => {
+test('challenges and exercises work offline after one visit', { tags: 'chromium' }, async () => {
   const host = await startStaticHost({ 'Content-Security-Policy': POLICY });
   const options = { serviceWorkers: 'allow', reducedMotion: 'reduce' } as const;
   const { page, problems } = await site.visit(`${host.url}challenges.html`, options);
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', null, { timeout: 0 });
-  await page.getByRole('link', { name: 'Get a set of exercises' }).click();
-  await page.locator('.sheet').waitFor();
-  await expect
-    .poll(() => page.evaluate(async () => Boolean(await caches.match('raft_workshop_bg.wasm', { ignoreSearch: true }))))
-    .toBe(true);
   host.isUp = false;
   await page.reload();
+  await page.getByRole('link', { name: 'Get a set of exercises' }).click();
   await page.locator('.sheet').waitFor();
   await page.goto(host.url + withMoves());
   await page.locator('[slot="next"]').waitFor();
   expect(problems).toEqual([]);
+});
+
+test('a challenge says that it is loading until its engine has arrived', async () => {
+  const { page } = await site.visit('icon.svg', { alone: true });
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route('**/*.wasm', (route) => released.then(() => route.continue()));
+  await page.goto(`${site.url}challenges.html#challenge=lose-a-write`);
+  const note = page.locator('raft-playground').getByText('Loading…');
+  await note.waitFor();
+  release();
+  await page.getByRole('button', { name: 'Undo' }).waitFor();
+  await expect.poll(() => note.isVisible()).toBe(false);
+});
+
+test('a server that has not voted is not said to have no vote', async () => {
+  const { page } = await site.visit('challenges.html#challenge=task-joint-consensus');
+  const label = () => page.locator('[part~="node"][data-server="4"]').getAttribute('aria-label');
+  await expect.poll(label).toContain('not voted');
 });

@@ -11,6 +11,8 @@ import { at, dist } from '../../../tools/scripts/build/paths.mjs';
 import { precacheEntries, writeServiceWorker } from '../../../tools/scripts/build/service-worker.mjs';
 import { sharedTags, siteBar, siteUrl } from '../../../tools/scripts/site/page.mjs';
 import { POLICY } from '../../../tools/scripts/site/policy.mjs';
+import { notFoundPage } from '../../../tools/scripts/site/site-pages.mjs';
+import { BAR_STRINGS } from '../../app/bar-strings.mjs';
 import { partOf } from '../../app/offline/parts.js';
 import { TEST_MS } from '../../testing/time-limits.js';
 import { openPanel, position, ready } from '../support/element.js';
@@ -22,10 +24,11 @@ const site = useSite();
 const WITH_WORKER = { serviceWorkers: 'allow', reducedMotion: 'reduce' } as const;
 /** Storing the site takes hundreds of requests, so only the test's own time limit applies. */
 const STORING = { timeout: TEST_MS };
-/** The pages with the site's shared tags. runner.html is a hidden frame, and minimal.html an example to copy. */
+const SAVED = BAR_STRINGS.en.offlineSaved;
+/** The pages with the site's shared tags. runner.html is a hidden frame, minimal.html an example to copy, and 404.html names no file. */
 const pages = () =>
   readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(
-    (name) => name.endsWith('.html') && !['runner.html', 'minimal.html'].includes(name),
+    (name) => name.endsWith('.html') && !['runner.html', 'minimal.html', '404.html'].includes(name),
   );
 
 /** Visits the host, and waits until the site is stored. */
@@ -109,11 +112,23 @@ test('the site runs in a sub-folder of a host with no special headers and no MIM
   for (const target of targets) await expect(fetch(target), target).resolves.toHaveProperty('status', 200);
 
   expect(problems).toEqual([]);
-  await page.goto(`${host.url}no-such-page.html`);
+  await page.route('**/no/such/page.html', (route) =>
+    route.fulfill({ contentType: 'text/html', body: notFoundPage(new URL(host.url)) }),
+  );
+  await page.goto(`${host.url}no/such/page.html`);
   await page.locator('main').getByRole('link', { name: 'Sandbox' }).click();
   await ready(page);
   // The link returns to this tab's last run.
   await expect.poll(() => page.url()).toBe(`${host.url}#scenario=figure-8`);
+});
+
+test('without SITE_URL, a missing page is legible at any depth, and names no file of the site', async () => {
+  const host = await startStaticHost();
+  const { page } = await site.visit(`${host.url}docs/no-such-page.html`);
+  await expect.poll(() => page.locator('body').evaluate((body) => getComputedStyle(body).maxWidth)).toBe('600px');
+  const named = () =>
+    page.locator('[href], [src]').evaluateAll((all) => all.map((one) => one.getAttribute('href') ?? one.outerHTML));
+  await expect.poll(named).toEqual(['/', '/']);
 });
 
 test('the engine loads if its MIME type has a charset', async () => {
@@ -152,10 +167,14 @@ test('one visit stores the lessons and the engine, and the rest is stored when a
   const { page, problems } = await install(host);
   expect(
     host.requests.filter((path) =>
-      /\.map$|raft_debug|^docs\/|raft_workshop|editor-entry|code-editor|codemirror|film-|meta-tags-/.test(path),
+      /\.map$|raft_debug|^docs\/|editor-entry|code-editor|codemirror|film-|meta-tags-/.test(path),
     ),
   ).toEqual([]);
   host.isUp = false;
+  await page.goto(`${host.url}learn/async-primary.html`);
+  await ready(page, 'raft-contrast');
+  await page.goto(`${host.url}challenges.html#challenge=task-write-all`);
+  await page.getByRole('button', { name: 'Undo' }).waitFor();
   await page.goto(`${host.url}learn/zh/figure-8.html`);
   await page.waitForFunction(() => document.querySelector('raft-playground')?.cluster);
   expect(problems).toEqual([]);
@@ -165,7 +184,7 @@ test('one visit stores the lessons and the engine, and the rest is stored when a
   await expect.poll(() => page.locator('h1').innerText()).toBe('This page is not available offline yet');
   await page.getByRole('link').click();
   host.isUp = true;
-  await expect(saveForOffline(page)).resolves.toBe('The whole site is saved.');
+  await expect(saveForOffline(page)).resolves.toBe(SAVED);
   host.isUp = false;
   problems.length = 0;
 
@@ -175,6 +194,31 @@ test('one visit stores the lessons and the engine, and the rest is stored when a
   await page.locator('.site-bar').getByRole('link', { name: 'Docs' }).click();
   await page.locator('.site-bar [data-t="docs"][aria-current]').waitFor();
   expect(problems).toEqual([]);
+});
+
+test('offline, Step through says that it needs the network, and works once the site is saved', {
+  tags: 'chromium',
+}, async () => {
+  const host = await startStaticHost();
+  const { page } = await install(host);
+  const stepThroughOffline = async () => {
+    host.isUp = false;
+    await page.reload();
+    const element = await ready(page);
+    await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => {
+      node.pause();
+      node.cluster?.runUntil({ type: 'leader' });
+      node.refresh();
+    });
+    await openPanel(element, 'algorithm');
+    await element.getByRole('button', { name: 'Step through' }).click();
+  };
+  await stepThroughOffline();
+  await page.getByText('it needs the network').first().waitFor();
+  host.isUp = true;
+  await expect(saveForOffline(page)).resolves.toBe(SAVED);
+  await stepThroughOffline();
+  await page.getByRole('dialog', { name: 'Step through' }).locator('[aria-current="true"]').waitFor();
 });
 
 const packsOf = ({ folder }: StaticHost) =>
@@ -200,6 +244,19 @@ function wronglyStored(page: Page, host: StaticHost): Promise<string[]> {
     { files, home: host.url, build: buildId(host) },
   );
 }
+
+test('a visit stores the files again that another page of the origin has deleted', { tags: 'chromium' }, async () => {
+  const host = await startStaticHost();
+  const { page } = await install(host);
+  await page.evaluate(async () => void (await Promise.all((await caches.keys()).map((name) => caches.delete(name)))));
+  host.requests.length = 0;
+  await page.reload();
+  await expect.poll(() => wronglyStored(page, host), STORING).toEqual([]);
+  expect(requestedPacks(host)).toEqual([...new Set(requestedPacks(host))]);
+  host.isUp = false;
+  await page.reload();
+  await ready(page);
+});
 
 test.for([false, true])(
   "small files and lessons arrive in packs, with the host's headers (redirects: %s)",
@@ -276,7 +333,7 @@ test('a visitor with the service worker of 0.1.9 updates, and keeps offline use'
   const released = readFileSync(at('www/fixtures/1a5f9a50/service-worker.txt'), 'utf8');
   writeFileSync(join(host.folder, 'sw.js'), `const BUILD = ${build};\n${released}`);
   const { page, problems } = await install(host);
-  await expect(saveForOffline(page)).resolves.toBe('The whole site is saved.');
+  await expect(saveForOffline(page)).resolves.toBe(SAVED);
   expect(requestedPacks(host)).toEqual([]);
 
   const takeover = await expectTakeover(page);
@@ -316,7 +373,7 @@ test('under Save-Data, the first page stays small, and takes no wasm until the s
   const sizes = host.requests.map((path) => gzipSync(readFileSync(join(host.folder, path))).length);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(272_700);
 
-  await expect(saveForOffline(page)).resolves.toBe('The whole site is saved.');
+  await expect(saveForOffline(page)).resolves.toBe(SAVED);
   host.isUp = false;
   await page.reload();
   await page.locator('[data-move="write"]').click();
@@ -369,16 +426,16 @@ async function stopWorkerAt(page: Page, host: StaticHost, path: string): Promise
 
 test('saving survives a worker that is stopped, in its installation and after it', { tags: 'chromium' }, async () => {
   const host = await startStaticHost();
-  host.hanging = new Set(['raft_wasm_bg.wasm', 'raft_workshop_bg.wasm']);
+  host.hanging = new Set(['raft_wasm_bg.wasm', 'raft_debug_bg.wasm']);
   // This page loads neither file itself.
   const { page } = await site.visit(`${host.url}docs/hosting.html`, WITH_WORKER);
   await stopWorkerAt(page, host, 'raft_wasm_bg.wasm');
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', null, STORING);
 
   const saved = saveForOffline(page);
-  await stopWorkerAt(page, host, 'raft_workshop_bg.wasm');
-  await expect(saved).resolves.toBe('The whole site is saved.');
-  await expect.poll(() => isStored(page, 'raft_workshop_bg.wasm')).toBe(true);
+  await stopWorkerAt(page, host, 'raft_debug_bg.wasm');
+  await expect(saved).resolves.toBe(SAVED);
+  await expect.poll(() => isStored(page, 'raft_debug_bg.wasm')).toBe(true);
   for (const path of ['build.html', 'docs/package.html'])
     expect(host.requests.filter((it) => it === path)).toHaveLength(1);
 });
@@ -399,7 +456,7 @@ test('a recorded figure plays offline, with the engine in place of its recording
   await expect.poll(() => page.locator('[part="caption"]').innerText()).toContain('S1');
 });
 
-test("the manual and the Lab's tools are stored on first use, and again after an update", {
+test('the manual and the debug engine are stored on first use, and again after an update', {
   tags: 'chromium',
 }, async () => {
   const host = await startStaticHost();
@@ -407,10 +464,11 @@ test("the manual and the Lab's tools are stored on first use, and again after an
   const { page } = await site.visit(`${host.url}docs/hosting.html`, WITH_WORKER);
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', null, STORING);
   await expect.poll(() => isStored(page, 'docs/writing-docs.html')).toBe(true);
-  await expect.poll(() => isStored(page, 'raft_workshop_bg.wasm')).toBe(false);
+  await expect.poll(() => isStored(page, 'raft_debug_bg.wasm')).toBe(false);
   await page.goto(`${host.url}#sandbox`);
-  await runChaos(await ready(page));
-  expect(host.requests.filter((path) => path === 'raft_workshop_bg.wasm')).toHaveLength(1);
+  await fetchText(page, 'raft_debug_bg.wasm');
+  await expect.poll(() => isStored(page, 'raft_debug_bg.wasm.map')).toBe(true);
+  expect(host.requests.filter((path) => path === 'raft_debug_bg.wasm')).toHaveLength(1);
 
   const takeover = await expectTakeover(page);
   await deploy(host, 'B');
@@ -418,7 +476,7 @@ test("the manual and the Lab's tools are stored on first use, and again after an
   await takeover();
   host.isUp = false;
   await page.reload();
-  await runChaos(await ready(page));
+  await expect(fetchText(page, 'raft_debug_bg.wasm.map')).resolves.toContain('sourcesContent');
   await page.goto(`${host.url}docs/package.html`);
   await expect.poll(() => page.locator('body').getAttribute('data-build')).toBe('B');
 });
@@ -443,7 +501,6 @@ test('a new page gets a new build at once, and an open tab keeps its build and i
   const host = await startStaticHost({ 'Cache-Control': 'max-age=3600' });
   const { page: old, problems } = await install(host);
   const element = await ready(old);
-  await saveForOffline(old);
   await element.evaluate((node: HTMLElementTagNameMap['raft-playground']) => {
     node.pause();
     node.cluster?.runUntil({ type: 'leader' });

@@ -44,7 +44,7 @@ export async function startStaticHost(
   site = dist,
 ): Promise<StaticHost> {
   const folder = await mkdtemp(join(tmpdir(), 'raft-site-'));
-  await cp(site, folder, { recursive: true, filter: (path) => !path.endsWith('.map') });
+  await cp(site, folder, { recursive: true, filter: (path) => !/\.(js|css)\.map$/.test(path) });
   const host: StaticHost = { url: '', folder, requests: [], isUp: true, statuses: {}, hanging: new Set() };
   // A late request must not meet a connection that the server is closing as idle.
   const server = createServer({ keepAliveTimeout: 0 }, async (request, response) => {
