@@ -6,6 +6,7 @@ import { isWasm, MAX_MODULE_MB } from '../../../course/grader/wasm/limits.js';
 import { readText } from '../../src/engine/formats/decode.js';
 import { copyText } from '../../src/util/clipboard.js';
 import { download } from '../../src/util/download.js';
+import { persistStorage } from '../persist-storage.js';
 import { hashOf, packCode, unpackCode } from './address.js';
 import type { CodeEditor } from './code-editor.js';
 import { CodeStore } from './code-store.js';
@@ -83,6 +84,7 @@ export class Workspace {
     const { CodeEditor } = await import('./code-editor.js');
     this.editor = new CodeEditor(host, this.store.source, (source) => {
       this.store.edit(source);
+      persistStorage();
       if (this.notice?.undo || this.notice?.link) this.notice = null;
       this.#listeners.onChange();
     });
@@ -193,6 +195,7 @@ export class Workspace {
     this.store.replace(source.replaceAll(/\r\n?/g, '\n'));
     this.show(null);
     if (before === this.store.source) return;
+    persistStorage();
     const undo = () => {
       this.store.replace(before);
       this.show(null);

@@ -1,5 +1,6 @@
 // The text or the post that a page has open, and its place in the list.
 
+import { persistStorage } from '../../persist-storage.js';
 import { ItemWriter } from '../../stored-list.js';
 import { isExample } from '../text/examples.js';
 import { recentWork, type Work } from './store.js';
@@ -30,6 +31,7 @@ export class OpenItem {
     this.writer.save({ kind: this.kind, content, options });
     this.content = content;
     this.isKept = true;
+    persistStorage();
   }
 }
 
