@@ -225,3 +225,21 @@ test('the search, the language menu and the bar lead to the page in the chosen l
   await page.waitForURL(site.url + fiveMinutesPath('zh'));
   expect(problems).toEqual([]);
 });
+
+test.for([
+  ['Remove S3', 'Add S4', /S4 has a vote now.*2 of 3 voters/],
+  ['Add S4', 'Remove S3', /S3 is removed.*2 of 3 voters/],
+] as const)('%s and %s both take effect if the first is still playing', async ([first, second, result]) => {
+  const { page } = await site.visit(fiveMinutesPath('en'), { ...PHONE, reducedMotion: 'no-preference' });
+  const figure = await figureOf(page, 'replace');
+  // The second press follows in the first frame of the first one's playback.
+  await figure.evaluate((element, label) => {
+    const press = () => {
+      const buttons = [...(element.shadowRoot?.querySelectorAll('button') ?? [])];
+      buttons.find(({ textContent }) => textContent.trim() === label)?.click();
+    };
+    element.addEventListener('playingchange', () => requestAnimationFrame(press), { once: true });
+  }, second);
+  await figure.getByRole('button', { name: first }).click();
+  await expect.poll(() => captionOf(figure)).toMatch(result);
+});

@@ -176,6 +176,9 @@ export class ReaderMoves {
 
   #makeMove(request: MoveRequest, skipsAnimation: boolean): void {
     const { run, state } = this.#store;
+    // A leader takes one membership change at a time, and the slow playback is no reason for it to refuse the next.
+    const button = request.kind === 'button' && this.buttons[request.index];
+    if (button && changeMembership([button])) this.#current?.skipToEnd();
     // An earlier move in the queue may have made this one unavailable.
     if (run && !whyUnavailable(run.frame(), request.kind))
       this.#store.attempt(() => this.#current?.make(request, skipsAnimation || state.still));

@@ -79,6 +79,12 @@ export class MovePlayback extends Playback {
     return { en: `${move} ${result}`.trim() };
   }
 
+  /** Goes to the end of the move that is playing. */
+  skipToEnd(): void {
+    const rest = this.story?.rest;
+    if (rest && this.store.state.playing) moveTo(pacedRun(this.#cluster), rest);
+  }
+
   /** Makes a move at the moment that is shown, and plays it. With `showsResult`, it goes to the end at once. */
   make(request: MoveRequest, showsResult: boolean): void {
     const { breakpoints } = this.store.liveStore;
