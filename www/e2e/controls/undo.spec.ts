@@ -98,6 +98,16 @@ describe.each([
   ['a post', () => openPost(LAPTOP)],
   ['a post on a phone', () => openPost(PHONE)],
 ])('in %s', (_, open) => {
+  test('after Redo, the sentence names the action, although the run has gone on since', async () => {
+    await open();
+    await settle();
+    await crash(2);
+    await settle();
+    await undo();
+    await fromPlaybackMenu(element, 'Redo');
+    await expect.poll(sentence).toContain('You crashed S2.');
+  });
+
   test('after Undo, Play does not repeat a crash, and Redo does', async () => {
     await open();
     await settle();
@@ -209,4 +219,15 @@ test('the Embed page disables the HTML file for a live cluster, and advises to b
   ({ page } = await site.visit(`embed-builder.html#${new URLSearchParams({ script: LIVE_CLUSTER })}`));
   await page.getByText(/One HTML file cannot hold a live cluster.*raft-playground bake/).waitFor();
   await expect.poll(() => page.getByRole('button', { name: 'Download as one HTML file' }).isDisabled()).toBe(true);
+});
+
+test('in the Lab, the notice of Redo names the action', async () => {
+  await openSite(LAPTOP);
+  await settle();
+  await crash(2);
+  await settle();
+  await openPanel(element, 'chaos');
+  await undo();
+  await fromPlaybackMenu(element, 'Redo');
+  await expect.poll(() => element.locator('.notice').textContent()).toBe('Redone. You crashed S2.');
 });

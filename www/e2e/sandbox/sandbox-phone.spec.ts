@@ -130,3 +130,25 @@ test('the request form leaves the cluster its room, and Write shows what it send
   await shown.click();
   await expect.poll(() => element.locator('.ring-view').textContent()).toMatch(/city\s=\s1/);
 });
+
+test.for([PHONE.viewport, { width: 1366, height: 660 }])(
+  'at %j, the hint to press Play stays clear of the storage warning',
+  async (viewport) => {
+    const { page } = await site.visit('about:blank', { ...PHONE, viewport, alone: true });
+    await page.addInitScript(() => {
+      IDBFactory.prototype.open = () => {
+        throw new DOMException('', 'SecurityError');
+      };
+    });
+    await page.goto(`${site.url}#scenario=stale-read&start=1`);
+    const element = await ready(page);
+    await element.getByRole('button', { name: 'Write', exact: true }).click();
+    const gap = async () => {
+      const [warning, hint] = await Promise.all(
+        ['.not-kept', '.paused-hint'].map((one) => element.locator(one).boundingBox()),
+      );
+      return warning && hint && hint.y - warning.y - warning.height;
+    };
+    await expect.poll(gap).toBeGreaterThanOrEqual(0);
+  },
+);

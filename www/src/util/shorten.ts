@@ -3,6 +3,9 @@ import { graphemes } from './graphemes.js';
 /** Keys and values up to this length are always shown whole. */
 export const MAX_LENGTH = 14;
 
+/** In the Sandbox's sentences, a longer key or value would push the answer out of its place. */
+export const MAX_LENGTH_IN_SENTENCE = 24;
+
 /** A long text loses its middle, because values often differ only at one end. */
 export function shorten(text: string, length = MAX_LENGTH): string {
   const letters = graphemes(text);

@@ -3,6 +3,7 @@
 import { TRAFFIC_CLIENT } from '../../analysis/sandbox.js';
 import type { Run } from '../../engine/run.js';
 import type { UserMove } from '../../moves/user-move.js';
+import { MAX_LENGTH_IN_SENTENCE } from '../../util/shorten.js';
 import { z } from '../phrases/chinese.js';
 import { joinSentences } from '../phrases/counts.js';
 import { freePlay } from './free-play.js';
@@ -15,8 +16,7 @@ const OPTIONS: SituationOptions = {
   offersHeal: false,
   offersRestart: false,
   offersCrash: false,
-  // A longer key or value would push the answer out of its row.
-  maxValueLength: 24,
+  maxValueLength: MAX_LENGTH_IN_SENTENCE,
 };
 
 const nextActions = (count: number): string => `your next ${count === 1 ? 'action' : `${count} actions`}`;

@@ -1,4 +1,4 @@
-// Names a move that Undo or Rewind has taken back. The run stands just before it, so nothing is said of its result.
+// Names a move that Undo or Rewind has taken back, or that Redo has brought back. Nothing is said of its result.
 
 import type { Action, EventView } from '../../analysis/index.js';
 import { askedBy, readGoalNote } from '../../analysis/membership-request.js';
@@ -8,11 +8,16 @@ import type { Strings } from '../../i18n/index.js';
 import { namesIn } from '../../i18n/named.js';
 import { stagingLabels } from '../../i18n/staging.js';
 import { leadingReconnection } from '../../moves/reconnection.js';
+import { MAX_LENGTH_IN_SENTENCE, shorten } from '../../util/shorten.js';
 import { z } from '../phrases/chinese.js';
 import { describeActions, describeCluster, type Narration } from './narrate.js';
-import { Situation } from './situation.js';
+import { Situation, type SituationOptions } from './situation.js';
 
-const en = {
+const OPTIONS: SituationOptions = { maxValueLength: MAX_LENGTH_IN_SENTENCE };
+/** The engine's words for an action have its keys and values whole. */
+const MAX_ACTION_LENGTH = 80;
+
+const before = {
   wrote: (entry: string) => `Just before you wrote ${entry}.`,
   read: (key: string) => `Just before you read ${key}.`,
   /** `sentence` begins with "You". */
@@ -21,7 +26,9 @@ const en = {
   other: (action: string) => `Just before this action: ${action}.`,
 };
 
-const zh: typeof en = {
+type Words = typeof before;
+
+const beforeZh: Words = {
   wrote: (entry) => z`已回到写入 ${entry} 之前。`,
   read: (key) => z`已回到读取 ${key} 之前。`,
   did: (sentence) => `已回到这一操作之前：${sentence}`,
@@ -29,41 +36,69 @@ const zh: typeof en = {
   other: (action) => `已回到这一操作之前：${action}。`,
 };
 
+const BEFORE = { en: before, zh: beforeZh };
+const REDONE: typeof BEFORE = {
+  en: {
+    wrote: (entry) => `You wrote ${entry}.`,
+    read: (key) => `You read ${key}.`,
+    did: (sentence) => sentence,
+    chose: (label) => `You chose “${label}”.`,
+    other: (action) => `The action: ${action}.`,
+  },
+  zh: {
+    wrote: (entry) => z`你写入了 ${entry}。`,
+    read: (key) => z`你读取了 ${key}。`,
+    did: (sentence) => sentence,
+    chose: (label) => `你选择了“${label}”。`,
+    other: (action) => `该操作是：${action}。`,
+  },
+};
+
 /**
  * Names the move with which `branch` goes on from the current step. The other sentences describe the cluster as it is now.
  * `null` if there is no such move, as after an interrupted search.
  */
 export function narrateTakenBack(run: Cluster, branch: number | undefined, t: Strings): Narration | null {
-  const { step, events } = run.frame().header;
-  if (branch === undefined || !run.branches().some(({ id, headStep }) => id === branch && headStep > step)) return null;
-  const [first] = run.at(step + 1, branch).events({ since: events, limit: 1 });
-  if (first?.kind !== 'acted') return null;
-  const now = new Situation(run, { step, actions: [] }, t);
-  return { ...describeCluster(run, t), move: nameMove(now, first.data, reconnectionOn(run, branch), t) };
+  const move = branch !== undefined && nameMoveAfter(run, run.frame().header.step, branch, BEFORE, t);
+  return move ? { ...describeCluster(run, t), move } : null;
 }
 
-/** The actions of Reconnect, if `branch` goes on with those. */
-function reconnectionOn(run: Cluster, branch: number): Action[] | undefined {
-  const { step, events, servers } = run.frame().header;
+/** Names the move that follows `step` on the current branch. */
+export const describeRedone = (run: Cluster, step: number, t: Strings): string | null =>
+  nameMoveAfter(run, step, run.frame().header.branch, REDONE, t);
+
+function nameMoveAfter(run: Cluster, step: number, branch: number, tense: typeof BEFORE, t: Strings): string | null {
   const { headStep = step } = run.branches().find(({ id }) => id === branch) ?? {};
-  const next = run.at(Math.min(headStep, step + servers - 1), branch).events({ since: events });
-  return leadingReconnection(
-    next.flatMap(({ kind, data }) => (kind === 'acted' ? data : [])),
-    servers,
-  );
+  if (headStep <= step) return null;
+  const { events, servers } = run.at(step, branch).frame().header;
+  // Reconnect has an action for each link of its server.
+  const next = run.at(Math.min(headStep, step + Math.max(1, servers - 1)), branch).events({ since: events });
+  if (next[0]?.kind !== 'acted') return null;
+  const actions = next.flatMap(({ kind, data }) => (kind === 'acted' ? data : []));
+  const now = new Situation(run, { step, actions: [] }, t, OPTIONS);
+  return nameMove(now, next[0].data, leadingReconnection(actions, servers), tense[now.language], t);
 }
 
-function nameMove(now: Situation, action: Action, reconnection: Action[] | undefined, t: Strings): string {
-  const words = { en, zh }[now.language];
+function nameMove(
+  now: Situation,
+  action: Action,
+  reconnection: Action[] | undefined,
+  words: Words,
+  t: Strings,
+): string {
   const labels = stagingLabels(t);
-  if (action.type === 'clientWrite')
-    return words.wrote(t.isLabel(action.key, action.value) ? action.key : `${action.key} = ${action.value}`);
-  if (action.type === 'clientRead') return words.read(action.key);
+  if (action.type === 'clientWrite') {
+    const key = now.shown(action.key);
+    return words.wrote(t.isLabel(action.key, action.value) ? key : `${key} = ${now.shown(action.value)}`);
+  }
+  if (action.type === 'clientRead') return words.read(now.shown(action.key));
   const staging = readMoveNote(action);
   if (staging) return words.chose(namesIn(labels.name(staging.move), t));
   const goal = readGoalNote(action);
   const sentence =
     goal === null ? labels.asked(goal) : describeActions(now, reconnection ?? [goal ? askedBy(goal) : action]);
   if (sentence) return words.did(sentence);
-  return words.other(t.happened({ kind: 'acted', server: null, data: action } as EventView));
+  return words.other(
+    shorten(t.happened({ kind: 'acted', server: null, data: action } as EventView), MAX_ACTION_LENGTH),
+  );
 }

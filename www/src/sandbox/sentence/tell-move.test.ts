@@ -242,3 +242,24 @@ test.for(SEEDS)('seed %i: a link has the sentences that its author saw', { tags:
   expect(new Set(seen.values()).size).toBeGreaterThan(1);
   expect(read).toEqual([...seen]);
 });
+
+test('a long key or value loses its middle in every sentence about it', async () => {
+  const store = await openSandbox();
+  const [key, value] = ['k'.repeat(300), 'v'.repeat(100)];
+  const sentences: string[] = [];
+  const actions: Action[] = [
+    write(value, { key }),
+    { type: 'clientRead', client: 'A', key },
+    { type: 'propose', server: leaderIn(store), command: `${key}=${value}` },
+    { type: 'crash', server: leaderIn(store) },
+  ];
+  for (const action of actions) {
+    COMMANDS.act(store, action);
+    COMMANDS.undo(store, undefined);
+    sentences.push(sentenceOf(store));
+    COMMANDS.redo(store, undefined);
+    sentences.push(...watch(store, 60));
+  }
+  expect(sentences).toContainEqual(expect.stringMatching(/^Write k+…k+ = v+…v+: confirmed/));
+  expect(sentences.filter((sentence) => /k{40}|v{40}/.test(sentence))).toEqual([]);
+});

@@ -8,13 +8,17 @@ import { namesIn } from '../../i18n/named.js';
 import { stagingLabels } from '../../i18n/staging.js';
 import { livePlay } from '../../narration/moves/free-play.js';
 import { type Narration, narrate, narrateCluster, type UserMove } from '../../narration/moves/narrate.js';
+import type { SituationOptions } from '../../narration/moves/situation.js';
 import { describeStaging } from '../../narration/staging/describe.js';
 import { moveToNarrate } from '../../store/live/move-list.js';
 import { languageIn } from '../../util/language.js';
+import { MAX_LENGTH_IN_SENTENCE } from '../../util/shorten.js';
 
 export { narrateTakenBack } from '../../narration/moves/taken-back.js';
 
 type Narrator = (t: Strings) => Narration;
+
+const OPTIONS: SituationOptions = { maxValueLength: MAX_LENGTH_IN_SENTENCE };
 
 /** Describing a staging move replays it. */
 const narrators = new WeakMap<RecordedMove, Narrator>();
@@ -23,7 +27,7 @@ const narrators = new WeakMap<RecordedMove, Narrator>();
 export function tellMove(run: Cluster, strings: Strings): Narration | null {
   const move = moveToNarrate(run);
   const t = { ...strings, freePlay: livePlay };
-  if (!move?.staging) return move && narrate(run, move, t);
+  if (!move?.staging) return move && narrate(run, move, t, OPTIONS);
   const narrator = narrators.get(move.staging) ?? narratorOf(run, move.staging);
   narrators.set(move.staging, narrator);
   return narrator(t);
@@ -47,7 +51,7 @@ function narratorOf(run: Cluster, recorded: RecordedMove): Narrator {
     const key = `${t.tag} ${isPast}`;
     if (!texts.has(key)) texts.set(key, describeStaging(run, recorded, t, { isPast }));
     const [move = '', ...details] = texts.get(key) ?? [];
-    const news = narrateCluster(run, violations > 0 ? made : afterwards, t);
+    const news = narrateCluster(run, violations > 0 ? made : afterwards, t, OPTIONS);
     const isBroken = news.sentences.some(({ topic }) => topic === 'violation');
     if (isPast || isBroken) return { ...news, move };
     if (crashed) details.push(labels.crashedFirst(t.serverName(crashed)));

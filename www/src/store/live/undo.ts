@@ -5,6 +5,7 @@ import { loadModule } from '../failure.js';
 import type { Context } from '../playback-commands.js';
 import { isInSandbox } from '../queries/sandbox.js';
 import type { Change } from '../runs/undo-stack.js';
+import { moveToNarrate } from './move-list.js';
 
 export function undo(context: Context): void {
   const { store, run } = context;
@@ -25,6 +26,9 @@ export function redo(context: Context): void {
   if (!change) return;
   resumeStoredGoal(context, change);
   moveStory(context, change, store.playback?.known?.leftAt ?? change.step);
+  store.state.arrival.land();
+  if (!isInSandbox(store) || store.playback?.caption || !moveToNarrate(run))
+    void store.report(nameRedone(context, change));
 }
 
 /** Resolves to a notice, or to an empty text if the run has moved on. */
@@ -33,6 +37,15 @@ async function nameUndone({ store, run }: Context): Promise<string> {
   const t = await new Promise<Strings>((resolve) => withAllWords(store.t, resolve));
   const said = store.run === run && narrateTakenBack(run, store.state.undo.takenBack, t);
   return said ? `${t.undone} ${said.move}` : '';
+}
+
+/** Like `nameUndone`. */
+async function nameRedone({ store, run }: Context, { step }: Change): Promise<string> {
+  const { branch } = run.frame().header;
+  const { describeRedone } = await loadModule(import('../../narration/moves/taken-back.js'));
+  const t = await new Promise<Strings>((resolve) => withAllWords(store.t, resolve));
+  const said = store.run === run && run.frame().header.branch === branch && describeRedone(run, step, t);
+  return said ? `${t.redone} ${said}` : '';
 }
 
 /** The number of steps before the user's first action in the scenario's story. */

@@ -23,6 +23,13 @@ export class Arrival {
     return this.#isReopened;
   }
 
+  /** The run is at a step that the user has not chosen, as after Redo. */
+  land(): void {
+    this.#position = undefined;
+    this.#isStepped = false;
+    this.#isReopened = false;
+  }
+
   /** Call this after each change of the run or the player. `isAtHit`: a breakpoint has stopped playback here. */
   follow({ branch, step }: { branch: number; step: number }, isPlaying: boolean, isAtHit: boolean): void {
     const position = `${branch} ${step}`;
