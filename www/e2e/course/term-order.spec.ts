@@ -29,7 +29,7 @@ const conceptsIn = (element: Locator): Promise<string[]> =>
       // `checkVisibility` does not notice a hidden group of an SVG.
       if (parent.getBoundingClientRect().width === 0) continue;
       if (/\bT\d|\bterm\b/.test(text) || parent.matches('.entry-term, .entry-box > b')) concepts.add('term');
-      if (/\bvoted\b|no vote/.test(text)) concepts.add('votes');
+      if (/\bvoted\b/.test(text)) concepts.add('votes');
       if (/#\d|\bindex\b/.test(text) || parent.matches('th.index')) concepts.add('index');
       for (const [name] of text.matchAll(/\b[a-z]+[A-Z]\w+|AppendEntries|RequestVote|Pre-candidate/g))
         concepts.add(name);

@@ -38,7 +38,7 @@ async function viewsAfter(text: string, language: 'en' | 'zh' = 'en') {
 
 test('servers that return after a forced recovery count their own voters, and are not removed', async () => {
   const { rows, ring } = await viewsAfter(`${RECOVERED}; restart S2 S3 nowait`);
-  expect(rows).toContain('For S1, a quorum needs 1 of S1');
+  expect(rows).toContain('For S1, a quorum needs only S1');
   expect(rows).toContain('For S2, S3, a quorum needs 2 of S1, S2, S3');
   for (const texts of [rows, ring]) {
     expect(texts.join()).not.toMatch(/removed/i);
@@ -52,7 +52,7 @@ test('servers that return after a forced recovery count their own voters, and ar
 
 test('while the servers that were left out are down, there is one quorum', async () => {
   const { rows } = await viewsAfter(RECOVERED);
-  expect(rows).toContain('A quorum needs 1 of S1');
+  expect(rows).toContain('A quorum needs only S1');
   expect(rows.join()).not.toMatch(/removed|its voters/i);
 });
 

@@ -26,11 +26,16 @@ export function shapeOf(look: Appearance, r: number): string {
   }
 }
 
+/** Where an arm of the cross begins and ends on each axis, as parts of the radius. */
+const CROSS_ARM = [0.38, 0.68];
+
 export function signOf(look: Appearance, r: number): string {
   const s = r * 0.26;
   if (look === 'crashed') {
-    const d = r * 0.68;
-    return `M${-d} ${-d}L${d} ${d}M${d} ${-d}L${-d} ${d}`;
+    // The cross leaves its middle free for the server's name.
+    const arm = (x: number, y: number) =>
+      CROSS_ARM.map((part) => [x, y].map((sign) => formatCoordinate(sign * part * r)).join(' '));
+    return [arm(-1, -1), arm(1, -1), arm(-1, 1), arm(1, 1)].map(([from, to]) => `M${from}L${to}`).join('');
   }
   if (look === 'paused') {
     const y = -r * 0.72;

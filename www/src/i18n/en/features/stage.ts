@@ -82,7 +82,7 @@ export const cluster = {
     stale: (value: string): string => `${value} (stale)`,
   },
 
-  noVote: 'no vote',
+  noVote: 'not voted',
   quorumKey: {
     elected: (leader: number): string => `elected S${leader}`,
     commits: (index: number): string => `counted for #${index}`,
