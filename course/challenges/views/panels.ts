@@ -5,6 +5,7 @@ import { mainViolation, PAPER_PROPERTIES } from '../../../www/src/analysis/clust
 import { isSpareIn } from '../../../www/src/analysis/cluster/spares.js';
 import type { EventView } from '../../../www/src/analysis/index.js';
 import type { BaselineRun } from '../../../www/src/engine/baseline-run.js';
+import { FAULT_EVENTS } from '../../../www/src/engine/catalog/names.js';
 import { can, type Run } from '../../../www/src/engine/run.js';
 import type { ContrastWords } from '../../../www/src/i18n/en/contrast.js';
 import { languageIn, type Strings } from '../../../www/src/i18n/index.js';
@@ -22,7 +23,8 @@ const NOTABLE: EventView['kind'][] = [
   ...(['becomeFollower', 'becomePreCandidate', 'becomeCandidate', 'becomeLeader'] as const),
   ...(['voteGranted', 'voteDenied', 'entriesAppended', 'entriesTruncated', 'appendRejected'] as const),
   ...(['commitAdvanced', 'commitBlocked', 'readWaiting', 'logCompacted', 'snapshotInstalled'] as const),
-  ...(['configurationChanged', 'transferStarted', 'transferAborted', 'crashed', 'restarted', 'forgotten'] as const),
+  ...(['configurationChanged', 'transferStarted', 'transferAborted', 'forgotten'] as const),
+  ...FAULT_EVENTS,
   ...(['called', 'resent', 'redirected', 'returned', 'refused', 'violated'] as const),
 ];
 

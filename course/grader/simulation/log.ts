@@ -22,7 +22,7 @@ export const entryAt = ({ log, snapshot }: Stored, index: number): Entry | undef
 export const termAt = (state: Stored, index: number): number | undefined =>
   index === state.snapshot.index ? state.snapshot.term : entryAt(state, index)?.term;
 
-/** Whether the log has this entry. A snapshot counts for all entries before its last, which are committed. */
+/** Whether the log has this entry. A snapshot counts for all entries before its last, which are committed: no disk is wiped here. */
 export const holds = (state: Stored, index: number, term: number | undefined): boolean =>
   index < state.snapshot.index || (index <= state.lastIndex && termAt(state, index) === term);
 

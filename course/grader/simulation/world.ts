@@ -121,6 +121,7 @@ export class World implements Cluster, Surroundings {
     return this.hosts[id - 1] as NodeHost;
   }
 
+  /** The order of `leaderOf`, for a learner's nodes, which have no frame. */
   leader(): NodeHost | undefined {
     let found: NodeHost | undefined;
     for (const host of this.hosts)

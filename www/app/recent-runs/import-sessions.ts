@@ -33,7 +33,8 @@ async function recordOf(run: StoredRun, index: number, session: StoredSession): 
   const { scenario, branches } = await readRecording(run.recording);
   const later = session.runs.length - 1 - index;
   const draft = later === 0 ? draftOf(session.author ?? {}) : undefined;
-  const actions = branches.reduce((sum, branch) => sum + countActions(branch.actions ?? []), 0);
+  const servers = scenario.cluster.servers + (scenario.cluster.spares ?? 0);
+  const actions = branches.reduce((sum, branch) => sum + countActions(branch.actions ?? [], servers), 0);
   if (actions === 0 && branches.length === 1 && !run.marks?.length && !draft) return null;
   const key = `${session.key} ${session.at} ${index}`;
   const facts = { ...titleAndSize(scenario), actions, hasDraft: draft !== undefined };

@@ -1,10 +1,12 @@
 // What the list says about a run. It is stored apart from the run, so that listing reads no run.
 
-import type { Scenario, Words } from '../../src/analysis/index.js';
+import type { Action, Scenario, Words } from '../../src/analysis/index.js';
 import { type MembershipGoal, readGoalNote, servesGoal } from '../../src/analysis/membership-request.js';
 import type { RecordedAction } from '../../src/engine/formats/transcript.js';
 import type { Cluster } from '../../src/engine.js';
 import type { Language } from '../../src/i18n/index.js';
+import { leadingReconnection } from '../../src/moves/reconnection.js';
+import { countMembers } from '../../src/sandbox/scenario/cluster-size.js';
 import { graphemes } from '../../src/util/graphemes.js';
 import { describeAge, isTime } from '../age.js';
 import { STRINGS } from './strings.js';
@@ -31,10 +33,10 @@ export interface Summary extends RunFacts {
 }
 
 export function factsOf(cluster: Cluster): Omit<RunFacts, 'hasDraft'> {
-  const members = cluster.frame().servers.filter(({ member }) => member !== 0).length;
+  const { members } = countMembers(cluster);
   const counts = (cluster.transcript.chooseBranches?.() ?? cluster.branches()).map((branch) => {
     const { actions, more } = cluster.transcript.readActions(branch, MAX_READ);
-    return countActions(actions) + more;
+    return countActions(actions, cluster.frame().header.servers) + more;
   });
   return { ...titleAndSize(cluster.experiment, members), actions: counts.reduce((sum, count) => sum + count, 0) };
 }
@@ -51,12 +53,17 @@ function shorten(text: string): string {
   return letters.length > MAX_TITLE ? `${letters.slice(0, MAX_TITLE).join('')}…` : text;
 }
 
-/** Counts the actions of one branch as the user made them: a staging move or a membership change is one, however many it has recorded. */
-export function countActions(actions: readonly RecordedAction[]): number {
+/**
+ * Counts the actions of one branch as the user made them: a staging move, a membership change or Reconnect is one, however many
+ * it has recorded. `servers` includes the spares.
+ */
+export function countActions(actions: readonly RecordedAction[], servers: number): number {
   let count = 0;
   let isInMove = false;
   let goal: MembershipGoal | null = null;
-  for (const { do: action } of actions) {
+  const all = actions.map((recorded) => recorded.do);
+  for (let at = 0; at < all.length; at += leadingReconnection(all.slice(at, at + servers), servers)?.length ?? 1) {
+    const action = all[at] as Action;
     if (goal && servesGoal(action, goal)) continue;
     const asked = readGoalNote(action);
     if (asked !== undefined) goal = asked;

@@ -1,6 +1,7 @@
 // A browser's console shows a result as `[RaftEvent, RaftEvent, …]`, so one printed line says what happened.
 
 import { isMoveAction } from '../analysis/move-notes.js';
+import { FAULT_EVENTS } from '../engine/catalog/names.js';
 import type { EventData } from '../engine/catalog/types.js';
 import type { Action, Cluster } from '../engine.js';
 import { en } from '../i18n/en/index.js';
@@ -19,7 +20,7 @@ const RANKS: readonly (readonly RaftEvent['kind'][])[] = [
   ['acted', 'delivered'],
   [],
   ['becomePreCandidate', 'becomeCandidate', 'voteGranted', 'voteDenied', 'entriesAppended', 'commitAdvanced'],
-  ['becomeLeader', 'crashed', 'restarted', 'entriesTruncated', 'snapshotInstalled', 'returned'],
+  ['becomeLeader', ...FAULT_EVENTS, 'entriesTruncated', 'snapshotInstalled', 'returned'],
   ['violated'],
 ];
 

@@ -18,7 +18,10 @@ export function describeIgnored(step: Step): Phrase | undefined {
       isVote && step.isLeader
         ? say('it has already won', '自己已经当选')
         : say('it no longer waits for one', '对应的请求已经结束'),
-    outdated: say('it is outdated', '其内容已经过时'),
+    outdated:
+      message.kind === 'InstallSnapshot'
+        ? say('it has already committed all that the snapshot covers', '快照涵盖的条目都已提交')
+        : say('it is outdated', '其内容已经过时'),
   };
   const [why, noun] = [reasons[reason], messageNoun(message)];
   if (!why) return step.quote('messageIgnored');

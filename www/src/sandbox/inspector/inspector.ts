@@ -1,4 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
+import type { Intervention } from '../../analysis/cluster/disks.js';
 import { readMembership } from '../../analysis/cluster/membership.js';
 import { isOldLeader } from '../../analysis/cluster/newest.js';
 import {
@@ -81,13 +82,13 @@ export class InspectorView extends PanelView {
     const status = readMembership(run).servers[id - 1];
     const isRemoved = status?.exit === 'removed';
     return html`
-      <h3 tabindex=${isCluster ? -1 : nothing}><span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span> ${t.serverTitle(id, look)}${isRemoved ? ` · ${t.cluster.removed}` : ''}</h3>
+      <h3 tabindex=${isCluster ? -1 : nothing}><span class="dot ${look}" aria-hidden="true">${t.roleLetter[look]}</span> ${t.serverTitle(id, status?.intervention ?? look)}${isRemoved ? ` · ${t.cluster.removed}` : ''}</h3>
       ${this.#serverButtons(server, isCluster)}
       ${isOldLeader(raw, run.frame(), status?.peers) ? note(t.inspect.oldLeader(t.serverName(id))) : nothing}
       ${isCluster ? removalNotes(run, id, t).map(note) : nothing}
       <div class="server-state">
         <div>${this.#disk(server, raw)} ${serverNotes(run, server, t).map(note)}</div>
-        <div>${this.#memory(server, raw)}</div>
+        <div>${this.#memory(server, raw, status?.intervention)}</div>
       </div>
       ${server.progress.length > 0 ? this.#progress(server) : nothing}
     `;
@@ -117,11 +118,12 @@ export class InspectorView extends PanelView {
   }
 
   /** What a crash loses, including persistent state that has not reached the disk. */
-  #memory(server: ServerView, raw: FrameServer): TemplateResult {
+  #memory(server: ServerView, raw: FrameServer, intervention: Intervention | undefined): TemplateResult {
     const { t } = this;
     const words = t.inspect;
     const heading = html`<h4>${words.inMemory}</h4>`;
-    if (server.status === 'crashed') return html`${heading}<p class="quiet">${words.lost}</p>`;
+    if (server.status === 'crashed')
+      return html`${heading}<p class="quiet">${intervention ? words.stopped : words.lost}</p>`;
     const { durable, currentTerm, votedFor } = server;
     const { firstRetainedIndex: first, lastIncludedIndex } = raw;
     const unsaved = (name: string, value: string | number) =>

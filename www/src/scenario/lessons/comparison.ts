@@ -2,6 +2,7 @@
 
 import { isStale } from '../../analysis/clients/stale-reads.js';
 import type { LogEntryView, OperationView } from '../../analysis/index.js';
+import { logHas } from '../../analysis/logs/log-has.js';
 import type { ContrastCluster } from '../../engine/contrast.js';
 import type { Cluster } from '../../engine.js';
 import { type ComparisonWords, WORDS } from './comparison-strings.js';
@@ -94,10 +95,10 @@ export function operationOf(run: Cluster | ContrastCluster, { client, number }: 
 }
 
 /** Whether any server has committed an entry. Its `commitIndex` does not tell, because a restart resets that. */
-const wasCommitted = (run: Cluster, { index, term }: LogEntryView): boolean =>
+const wasCommitted = (run: Cluster, entry: LogEntryView): boolean =>
   run.events().some(({ kind, data, step, server }) => {
-    if (kind !== 'commitAdvanced' || !server || index <= data.from || data.to < index) return false;
-    return run.at(step).log(server, index, 1).entries[0]?.term === term;
+    if (kind !== 'commitAdvanced' || !server || entry.index <= data.from || data.to < entry.index) return false;
+    return logHas(run.at(step), server, entry) === true;
   });
 
 const running = (run: Cluster) => run.view().servers.filter(({ status }) => status !== 'crashed');

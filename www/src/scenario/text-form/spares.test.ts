@@ -61,3 +61,11 @@ test.each([
 ])('the editor completes %j', (line, label) => {
   expect(suggest(line, line).options).toMatchObject([{ label }]);
 });
+
+test('a change starts from the members of the leader that it asks, not from an earlier change that was lost', async () => {
+  const cluster = await openCluster({
+    script: lines('servers 3 / elect S1 / isolate S1 / remove S3 / elect S2 / remove S1'),
+  });
+  expect(cluster.runScript()).toBe(true);
+  expect(cluster.inspect(2).configuration.voters).toEqual([2, 3]);
+});

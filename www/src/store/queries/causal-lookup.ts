@@ -1,4 +1,5 @@
 import type { EventView, Marker, Selection } from '../../analysis/index.js';
+import { FAULT_EVENTS } from '../../engine/catalog/names.js';
 import { STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 
@@ -16,8 +17,7 @@ const SERVER_CHANGES: readonly EventView['kind'][] = [
   'becomePreCandidate',
   'becomeCandidate',
   'becomeLeader',
-  'crashed',
-  'restarted',
+  ...FAULT_EVENTS,
 ];
 
 /** The event that explains the selection: the last change of a server, or the sending of a message. */

@@ -52,6 +52,7 @@ export class ClusterState {
       Array(servers).fill({ term: null, role: ROLE.follower, status: STATUS.up }),
       new Links(servers),
     );
+    // There is no frame of that moment to give to `leaderOf`, so the last winner counts.
     const leader = past.findLast(({ event }) => event === 'becomeLeader');
     for (const marker of past) {
       const isElection = marker.event === 'becomeCandidate' || marker.event === 'becomeLeader';
@@ -94,6 +95,7 @@ function after(event: EventFacts, envelope: Envelope | null, now: ServerState): 
   // A pre-candidate has not incremented its term.
   if (role !== undefined) return { ...now, role, term: role === ROLE.preCandidate ? now.term : event.term };
   if (event.kind === 'crashed') return { ...now, status: STATUS.crashed, role: ROLE.follower };
+  if (event.kind === 'wiped') return { ...now, term: 0 };
   if (event.kind === 'restarted') return { ...now, status: STATUS.up, role: ROLE.follower };
   const paused = pauseOf(event);
   if (paused !== null) return { ...now, status: paused ? STATUS.paused : STATUS.up };

@@ -1,3 +1,4 @@
+import type { Intervention } from '../../analysis/cluster/disks.js';
 import type { Axis } from './axis.js';
 import type { Geometry, Progress } from './geometry.js';
 import type { History } from './history.js';
@@ -7,6 +8,7 @@ export interface PictureWords {
   serverName: (id: number) => string;
   termShort: (term: number) => string;
   roleLetter: { preCandidate: string; candidate: string; leader: string };
+  cluster: { stopped: Record<Intervention, string> };
   tick: (timeMs: number) => string;
   worldLane: string;
   otherClients: string;

@@ -207,3 +207,18 @@ test('a lost message ends between the lane of its receiver and the one before it
     expect(((y - end.y) * Math.sign(y - start.y)) / geometry.laneHeight).toBeCloseTo(1 / 3, 1);
   }
 });
+
+test('a wipe has a mark of its own, and the lane goes on in term 0', async () => {
+  const cluster = await Cluster.create({ servers: 3 });
+  cluster.timeout(1);
+  cluster.advance(100);
+  cluster.partition([[2], [1, 3]]);
+  cluster.wipe(2);
+  cluster.advance(20);
+  cluster.restart(2);
+  cluster.advance(100);
+  const history = historyOf(cluster);
+  expect(texts(sceneOf(picture(history, axisOf(history))))).toContain('Wiped');
+  expect([...history.stretches.values()].map((lane) => lane.at(-1)?.term)).toEqual([1, 0, 1]);
+  cluster.dispose();
+});

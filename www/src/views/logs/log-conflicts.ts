@@ -1,3 +1,4 @@
+import { lastReset } from '../../analysis/cluster/disks.js';
 import { isSafetyRule } from '../../analysis/cluster/rules.js';
 import { appearance, type FrameServer, type RuleName } from '../../analysis/index.js';
 import { entryIn } from '../../analysis/logs/entry-history.js';
@@ -35,10 +36,10 @@ export interface Comparable {
 /** The safety rules that protect commits or reads. Log Matching does not depend on them. */
 const UNRELATED_RULES: readonly RuleName[] = ['electionRestriction', 'commitCurrentTermOnly', 'readIndex'];
 
-/** Whether Log Matching (§5.3) can be relied on: nothing was violated, and every rule that it needs is on. */
+/** Whether Log Matching (§5.3) can be relied on: nothing was violated or forced, and every rule that it needs is on. */
 export function hasLogMatching(run: RunState): boolean {
   const { rulesOff, violations } = run.frame().header;
-  if (violations > 0) return false;
+  if (violations > 0 || lastReset(run, { kind: 'forced' })) return false;
   if (rulesOff === 0) return true;
   const off = run.rules().filter(({ on }) => !on);
   // A design other than Raft does not list its rules.
@@ -60,6 +61,7 @@ export function firstConflict(
   agreed: number,
   matching: boolean,
 ): number | null {
+  // A conflict is what AppendEntries would find, so this compares only terms, unlike `logHas`.
   const differs = (index: number) => reference.termAt(index) !== own.termAt(index);
   const last = Math.min(reference.last, own.last);
   const behind = Math.max(reference.last + 1, own.first);

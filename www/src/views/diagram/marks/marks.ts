@@ -13,6 +13,8 @@ const TURNS = new Set([
   'becomePreCandidate',
   'crashed',
   'restarted',
+  'wiped',
+  'forced',
   'violated',
   'acted',
   'entriesTruncated',
@@ -130,6 +132,11 @@ function mark(
       return;
     case 'crashed':
       sign('✕', 'danger', 0, 17);
+      return;
+    // The term of the restart stands above the lane.
+    case 'wiped':
+    case 'forced':
+      sign(picture.words.cluster.stopped[kind], 'danger', 15, 11);
       return;
     case 'restarted':
       shapes.push({
