@@ -18,7 +18,8 @@ export interface Block {
 export const EMPTY: Block = { width: 0, height: 0, marks: [], alternative: '' };
 export const isDrawn = ({ height }: Block): boolean => height > 0;
 
-export const moved = (marks: Mark[], x: number, y: number): Mark[] => marks.map((mark) => lowered(mark, x, y));
+export const moved = (marks: Mark[], x: number, y: number): Mark[] =>
+  x === 0 && y === 0 ? marks : marks.map((mark) => lowered(mark, x, y));
 
 /** `align` is 0 for the left or the top, and 0.5 for the middle. */
 function joined(along: 'width' | 'height', all: Block[], gap: number, align: number): Block {

@@ -17,7 +17,7 @@ import { cachedPlan, heightOf } from './layout/plan.js';
 import { layOutStep } from './layout/step.js';
 import { inPixels, type RowsSize } from './layout/view.js';
 import { paintMotion, paintTimer } from './paint/motion.js';
-import { paintStep } from './paint/step.js';
+import { type PaintedStep, paintStep } from './paint/step.js';
 
 export type { RowsScene };
 
@@ -30,10 +30,17 @@ export interface RowsDrawing {
   servers: { id: number; x: number; y: number }[];
 }
 
-/** Draws the run's current step. */
-export function drawRows(scene: RowsScene, size: Omit<RowsSize, 'measure'>): RowsDrawing {
-  const layout = layOutStep(scene, { ...size, measure });
-  const step = paintStep(layout);
+/** What stands still while the run plays within its current step. */
+export const paintRowsStep = (scene: RowsScene, size: Omit<RowsSize, 'measure'>): PaintedStep =>
+  paintStep(layOutStep(scene, { ...size, measure }));
+
+/** Draws the run's current step, at its current time. */
+export function drawRows(
+  scene: RowsScene,
+  size: Omit<RowsSize, 'measure'>,
+  step = paintRowsStep(scene, size),
+): RowsDrawing {
+  const { layout } = step;
   const { traffic, legend, height } = paintMotion(step);
   const { shapeX } = layout.plan.horizontal;
   const { zoom = 1 } = layout.plan.view;
