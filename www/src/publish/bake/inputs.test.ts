@@ -1,7 +1,6 @@
-// How the commands read Markdown, feeds and pages in legacy encodings.
+// How the commands read Markdown, and pages in legacy encodings.
 
 import { expect, test } from 'vitest';
-import { isFeedWithBlock } from './feed.js';
 import { attributesOf, blocksIn, warningsOf } from './page/blocks.js';
 import { canSplice, readPage } from './page/page-source.js';
 
@@ -94,16 +93,6 @@ test.each([
   ['lang en', 'zh-CN', 'zh'],
 ])('the language of %j with the option %s is %s', (text, lang, expected) => {
   expect(attributesOf({ file: 'a', fence: 0, text }, { lang }).lang).toBe(expected);
-});
-
-test.each([
-  ['<rss version="2.0"><![CDATA[<code class="language-raft">', true],
-  ['<feed>&lt;figure class=&quot;highlight raft&quot;&gt;', true],
-  ['{"version":"https://jsonfeed.org/version/1.1","content_html":"<pre lang=\\"raft\\">"}', true],
-  ['<rss><category>raft</category><a class="raft-link">', false],
-  ['<search><code class="language-raft">', false],
-])('whether %s is a feed with a block: %s', (text, expected) => {
-  expect(isFeedWithBlock(Buffer.from(text))).toBe(expected);
 });
 
 test.each([

@@ -163,7 +163,7 @@ function add(plan: PagePlan, found: Found, { baked, parts, engine }: Outcome): v
 }
 
 /** Where a block's figure goes, and what is removed for it. */
-function editsOf(node: Element, { pre, anchor }: Block): { place: number; removals: Edit[] } {
+export function editsOf(node: Element, { pre, anchor }: Block): { place: number; removals: Edit[] } {
   // A title inside the `pre` stays. The tags of the `pre` go, or the title would be taken for a block.
   const tags = lineage(node.parent).includes(pre) ? [locationOf(pre)?.startTag, locationOf(pre)?.endTag] : [];
   const removals = [locationOf(node), ...tags].map((location) => replacing(location, ''));
