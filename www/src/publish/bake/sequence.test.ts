@@ -217,7 +217,8 @@ test('`hide` leaves out a server, the clients and the fields', async () => {
       .map(textContent)
       .filter((text) => /S2|Client/.test(text)),
   ).toEqual(['Not shown: S2']);
-  expect(rowsIn(figure).slice(3)).toEqual([
+  expect(rowsIn(figure)[0]).toBe('Not shown: S2');
+  expect(rowsIn(figure).slice(4)).toEqual([
     'S3: crashes',
     'S1 → S3 (lost): AppendEntries(#2)',
     'S1: commitIndex = 2',
@@ -235,7 +236,7 @@ test('`hide` leaves out a server, the clients and the fields', async () => {
 
 test('commits with only hidden rows between them share a note', async () => {
   const lines = `hide S2 S3 clients; ${LED}; write x = 1; write x = 2; snapshot S1; write x = 3; > End`;
-  expect((await rows(lines)).slice(2)).toEqual([
+  expect((await rows(lines)).slice(3)).toEqual([
     'S1: commitIndex = 3',
     'S1: snapshot up to index 3',
     'S1: commitIndex = 4',

@@ -13,6 +13,7 @@ import { isInventedCommit } from '../../scenario/given-logs.js';
 import type { Overwritten } from '../../scenario/presentation/log-cells.js';
 import { findPartitionGroups } from '../../ui/cluster/facts.js';
 import { describeServer } from '../../ui/describe-server.js';
+import { drawnLog } from '../../ui/logs/kept-entries.js';
 import { languageIn } from '../../util/language.js';
 import type { Arrow } from '../../views/diagram/history.js';
 import type { PosterMoment } from './view.js';
@@ -99,7 +100,7 @@ export function describeLogs({ run, t }: PosterMoment): string {
     const name = notes ? words.noted(t.serverName(id), notes) : t.serverName(id);
     const from = Math.max(lastIncludedIndex, lastIndex - MAX_ENTRIES) + 1;
     const terms = run.log(id, from, MAX_ENTRIES).entries.map(({ term }) => term);
-    const snapshot = lastIncludedIndex > 0 ? t.logs.snapshotThrough(lastIncludedIndex) : '';
+    const snapshot = lastIncludedIndex > 0 ? t.logs.snapshot({ ...drawnLog(run, id, 1, 0), lastIncludedTerm: 0 }) : '';
     const entries = `${from > lastIncludedIndex + 1 ? '… ' : ''}${terms.join(' ')}`;
     return words.log(name, words.list([snapshot, entries].filter(Boolean)));
   });

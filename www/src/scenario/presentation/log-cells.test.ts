@@ -29,7 +29,17 @@ function row(
     committed: new Set(),
     superseded: new Set(),
     overwritten: new Map(),
-    log: { server: id, lastIncludedIndex, lastIncludedTerm, firstIndex, lastIndex, entries },
+    log: {
+      server: id,
+      lastIncludedIndex,
+      lastIncludedTerm,
+      firstIndex,
+      lastIndex,
+      entries,
+      lastDiscardedIndex: lastIncludedIndex,
+      isRestoring: false,
+      retained: [],
+    },
     ...more,
   };
 }

@@ -28,6 +28,20 @@ export interface Overwritten {
   labels?: readonly string[];
 }
 
+/** A part of a log as it is drawn. Its `entries` begin with those that the server keeps beside its snapshot. */
+export interface DrawnLog extends LogWindow {
+  /** The entries after it and up to `lastIncludedIndex` are kept. */
+  lastDiscardedIndex: number;
+  /** The state machine does not have the snapshot yet. */
+  isRestoring: boolean;
+}
+
+/** What the words for a snapshot are made from. */
+export type SnapshotFacts = Pick<
+  DrawnLog,
+  'lastIncludedIndex' | 'lastIncludedTerm' | 'lastDiscardedIndex' | 'isRestoring'
+>;
+
 export interface LogRow {
   id: number;
   look: Appearance;
@@ -46,7 +60,7 @@ export interface LogRow {
   progress: { matchIndex: number; nextIndex: number } | null;
   /** Its first entry that is not in the log it is compared with. */
   firstConflict: number | null;
-  log: LogWindow;
+  log: DrawnLog;
   /** The indexes of `log` whose entries some server has committed, whether or not this one knows it. */
   committed: ReadonlySet<number>;
   /** Those within the reference's snapshot, at which another entry was committed. */
@@ -88,15 +102,15 @@ export interface EntryCell extends Place {
   known: boolean;
   applied: boolean;
   durable: boolean;
+  /** The server's snapshot covers it. */
+  isKept: boolean;
   /** `differs`: the reference has another term here; `extra`: its log ends before; `superseded`: its snapshot has another entry. */
   conflict: { kind: 'differs'; term: number } | { kind: 'extra'; lastIndex: number } | { kind: 'superseded' } | null;
 }
 
 /** Entries that only the snapshot has. */
-export interface SnapshotCell extends Place {
+export interface SnapshotCell extends Place, SnapshotFacts {
   kind: 'snapshot';
-  lastIncludedIndex: number;
-  lastIncludedTerm: number;
 }
 
 export interface EmptyCell extends Place {
@@ -109,12 +123,13 @@ export type Cell = EntryCell | SnapshotCell | EmptyCell;
 export function cellsOf(row: LogRow, reference: LogRow, window: { first: number; count: number }): Cell[] {
   const cells: Cell[] = [];
   const end = window.first + window.count;
-  const { lastIncludedIndex, lastIncludedTerm } = row.log;
+  const { lastIncludedIndex, lastIncludedTerm, lastDiscardedIndex, isRestoring } = row.log;
   let index = window.first;
-  if (index <= lastIncludedIndex) {
-    const last = Math.min(lastIncludedIndex, end - 1);
+  if (index <= lastDiscardedIndex) {
+    const last = Math.min(lastDiscardedIndex, end - 1);
     const marks = marksOf(row, index, last);
-    cells.push({ kind: 'snapshot', first: index, last, marks, lastIncludedIndex, lastIncludedTerm });
+    const snapshot = { lastIncludedIndex, lastIncludedTerm, lastDiscardedIndex, isRestoring };
+    cells.push({ kind: 'snapshot', first: index, last, marks, ...snapshot });
     index = last + 1;
   }
   for (; index < end; index++) cells.push(cellAt(row, reference, index));
@@ -138,6 +153,7 @@ function cellAt(row: LogRow, reference: LogRow, index: number): Cell {
     known: index <= row.commitIndex,
     applied: index <= row.lastApplied,
     durable: index <= row.durableIndex,
+    isKept: index <= row.log.lastIncludedIndex,
     conflict: reference.id !== row.id ? conflictOf(entry, reference, ({ index }) => row.superseded.has(index)) : null,
   };
 }
@@ -145,7 +161,7 @@ function cellAt(row: LogRow, reference: LogRow, index: number): Cell {
 /** `isSuperseded` decides where the reference has only a snapshot. */
 export function conflictOf(
   entry: LogEntryView,
-  { log }: Pick<LogRow, 'log'>,
+  { log }: { log: LogWindow },
   isSuperseded?: (entry: LogEntryView) => boolean,
 ): EntryCell['conflict'] {
   if (entry.index > log.lastIndex) return { kind: 'extra', lastIndex: log.lastIndex };
@@ -179,9 +195,13 @@ function marksOf(row: LogRow, first: number, last: number): IndexPointer[] {
 }
 
 export function isHighlighted(highlight: Highlight, server: number, cell: Cell): boolean {
-  if (cell.kind === 'snapshot' && reveals(highlight, 'snapshot')) return true;
+  if ((cell.kind === 'snapshot' || hasStrip(cell)) && reveals(highlight, 'snapshot')) return true;
   return cell.kind !== 'empty' && hasEntry(highlight, server, cell.first, cell.last);
 }
+
+/** A snapshot with kept entries has a strip under its own cell and theirs. */
+export const hasStrip = (cell: Cell): boolean =>
+  cell.kind === 'entry' ? cell.isKept : cell.kind === 'snapshot' && cell.lastDiscardedIndex < cell.lastIncludedIndex;
 
 /** A running server that knows of no commit has its bar before the first entry. */
 export const hasBarBefore = ({ commitIndex, look }: LogRow, { first, kind }: Cell): boolean =>

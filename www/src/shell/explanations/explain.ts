@@ -9,6 +9,7 @@ import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { type GivenLogs, isGivenEntry } from '../../scenario/given-logs.js';
 import { type IndexPointer, LETTER, type Overwritten } from '../../scenario/presentation/log-cells.js';
+import { drawnLog } from '../../ui/logs/kept-entries.js';
 import { describeWindow } from '../../ui/logs/labels.js';
 import { languageIn } from '../../util/language.js';
 import { shorten } from '../../util/shorten.js';
@@ -118,9 +119,11 @@ export function explainCell(run: Run, cell: DrawnCell, t: CoreStrings, given?: G
     ...(overwritten ? [words.overwritten[overwritten]] : []),
     ...cell.marks.map((mark) => words.mark(LETTER[mark], t.logs.mark[mark])),
   ];
-  if (index <= server.lastIncludedIndex)
-    return explanation(words, words.snapshot(name), words.replaces(server.lastIncludedIndex), ...notes);
-  const log = run.log(id, index, 1);
+  const log = drawnLog(run, id, index, 1);
+  if (index <= log.lastDiscardedIndex) {
+    const restoring = log.isRestoring && words.restoring(name);
+    return explanation(words, words.snapshot(name), words.replaces(log.lastIncludedIndex), restoring, ...notes);
+  }
   const entry = log.entries.find((one) => one.index === index);
   if (!entry) return notes.length > 0 ? explanation(words, words.noEntry(name, index), ...notes) : null;
   // The commands and the commits behind given logs are invented.
@@ -132,6 +135,7 @@ export function explainCell(run: Run, cell: DrawnCell, t: CoreStrings, given?: G
     words.entry(name, index, entry.term),
     !isGiven && contentOf(entry, label, words),
     commitOf(cell, server, isGiven, name, words),
+    index <= log.lastIncludedIndex && words.kept(name),
     cell.is('volatile') && words.volatile,
     reference && words.conflict(t.serverName(reference.id)),
     ...notes,

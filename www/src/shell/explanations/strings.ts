@@ -62,6 +62,8 @@ const en = {
   mark: (letter: string, meaning: string) => `${letter}: ${meaning}.`,
   snapshot: (name: string) => `Snapshot of ${name}`,
   replaces: (index: number) => `A saved copy of the state, which replaces the log up to entry ${index}.`,
+  restoring: (name: string) => `${name} is still restoring it, and has its old state until then.`,
+  kept: (name: string) => `The snapshot covers it, but ${name} keeps it for followers that are behind.`,
 };
 
 export type Words = typeof en;
@@ -121,6 +123,8 @@ const zh: Words = {
   mark: (letter, meaning) => `${letter} 表示 ${meaning}。`,
   snapshot: (name) => `${name} 的快照`,
   replaces: (index) => `保存下来的状态，代替条目 ${index} 及之前的日志。`,
+  restoring: (name) => `${name} 还在恢复这份快照，完成之前状态机仍是旧状态。`,
+  kept: (name) => `快照已包含该条目，但 ${name} 仍保留它，以便发给落后的 Follower。`,
 };
 
 export const WORDS = { en, zh };

@@ -1,6 +1,8 @@
 import {
   type Configuration,
   configurationBefore,
+  configurationIndexes,
+  initialConfiguration,
   isJoint,
   isMember,
   parseConfiguration,
@@ -20,7 +22,7 @@ export interface EntryDescription {
 /** Describes the entries of a window, by index. An entry that is among `serials` also says its client and serial number. */
 export function describeWindow(
   run: RunState,
-  { server, entries }: LogWindow,
+  { server, entries, lastIncludedIndex }: LogWindow,
   t: CoreStrings,
   serials: ServerDetails['serials'] = [],
 ): Map<number, EntryDescription> {
@@ -28,7 +30,8 @@ export function describeWindow(
   return new Map(
     entries.map((entry) => {
       const isConfiguration = entry.kind === 'configuration';
-      if (isConfiguration) before ??= configurationBefore(run, server, entry.index);
+      const findBefore = entry.index > lastIncludedIndex ? configurationBefore : configurationBeforeKept;
+      if (isConfiguration) before ??= findBefore(run, server, entry.index);
       const description = describeEntry(entry, before, t);
       if (isConfiguration) before = parseConfiguration(entry);
       const sent = serials.find(({ index }) => index === entry.index);
@@ -37,6 +40,17 @@ export function describeWindow(
       return [entry.index, description];
     }),
   );
+}
+
+/** The snapshot has a later configuration than a kept entry replaces. Undefined if the earlier one's entry may be discarded. */
+function configurationBeforeKept(run: RunState, server: number, index: number): Configuration | undefined {
+  for (const earlier of configurationIndexes(run).toReversed()) {
+    if (earlier >= index) continue;
+    const [entry] = run.log(server, earlier, 1).retained;
+    if (entry?.index !== earlier) return undefined;
+    if (entry.kind === 'configuration') return parseConfiguration(entry);
+  }
+  return initialConfiguration(run);
 }
 
 /** `before` is the configuration that a configuration entry replaces. */

@@ -14,9 +14,10 @@ import type { Run, RunState } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { type GivenLogs, isGivenEntry } from '../../scenario/given-logs.js';
 import { type Highlight, hasEntry, reveals, targetsOf } from '../../scenario/presentation/highlight.js';
-import type { LogRow, LogState, Overwritten } from '../../scenario/presentation/log-cells.js';
+import type { DrawnLog, LogRow, LogState, Overwritten } from '../../scenario/presentation/log-cells.js';
 import { describeLogRow } from '../describe-server.js';
 import { commitsOf } from './commits.js';
+import { drawnLog, lastDiscardedIndex } from './kept-entries.js';
 import { describeEntry, describeWindow, type EntryDescription } from './labels.js';
 import type { LogHistory } from './log-history.js';
 import { stateText } from './snapshots.js';
@@ -49,7 +50,7 @@ export interface LogSource {
 export function readLogs(source: LogSource, { first, count }: { first: number; count: number }): LogState {
   const { run, t, history, highlight, given, reference, conflicts, chosen = null } = source;
   const frame = run.frame();
-  const logs = frame.servers.map(({ id }) => run.log(id, first, count));
+  const logs = frame.servers.map(({ id }) => drawnLog(run, id, first, count));
   const commits = commitsOf(history, given, reveals(highlight, 'commit'));
   const membership = readMembership(run);
   // The state after given logs has values of their invented history.
@@ -58,7 +59,7 @@ export function readLogs(source: LogSource, { first, count }: { first: number; c
 
   const row = (server: FrameServer): LogRow => {
     const { id, commitIndex, lastApplied, durableIndex, lastIndex } = server;
-    const log = logs[id - 1] as LogWindow;
+    const log = logs[id - 1] as DrawnLog;
     const status = membership.servers[id - 1] as MemberStatus;
     const isOld = !source.isAsking && isOldLeader(server, frame, status.peers);
     const isLearner = status.member === 'learner' && appearance(server) === 'follower';
@@ -74,6 +75,8 @@ export function readLogs(source: LogSource, { first, count }: { first: number; c
       alias: aliasOf(run, id),
       note: describeLogRow(server, { ...status, isOld }, t) || undefined,
       ...(commits.showsIndex(commitIndex) ? { commitIndex, lastApplied } : { commitIndex: -1, lastApplied: 0 }),
+      // A snapshot that is being restored has no bar.
+      ...(log.isRestoring && commitIndex <= log.lastIncludedIndex && { commitIndex: -1 }),
       durableIndex,
       lastIndex,
       progress: progressOf(frame, id, reference),
@@ -148,6 +151,7 @@ export function logsKey(frame: Frame): string {
       durableIndex,
       lastIndex,
       lastIncludedIndex,
+      lastDiscardedIndex(frame, server),
       ...progress,
     ];
   });

@@ -1,9 +1,11 @@
 // What a snapshot holds, and what its cell says.
 
 import { lastReset } from '../../analysis/cluster/disks.js';
-import type { FrameServer, LogWindow } from '../../analysis/index.js';
+import type { FrameServer } from '../../analysis/index.js';
+import { isRestoring } from '../../engine/frame.js';
 import { atHead, can, type Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
+import type { SnapshotFacts } from '../../scenario/presentation/log-cells.js';
 
 export interface SnapshotState {
   pairs: [key: string, value: string][];
@@ -15,18 +17,15 @@ const MAX_KEYS = 12;
 const MAX_RESTARTS = 64;
 
 /** Identifies the snapshot that a server has at a step of the current branch, so that its state can be cached. */
-export function snapshotKey(
-  run: Run,
-  { id, lastIncludedIndex, status }: FrameServer,
-  step = run.frame().header.step,
-): string {
+export function snapshotKey(run: Run, server: FrameServer, step = run.frame().header.step): string {
+  const { id, lastIncludedIndex, status } = server;
   // After a wipe or a forced recovery, the same index may hold other values.
   const reset = lastReset(step === run.frame().header.step ? run : run.at(step), { server: id });
   // The values of a forced snapshot may be unknown until its server has started.
-  return `${id} ${lastIncludedIndex} ${status} ${reset?.id}`;
+  return `${id} ${lastIncludedIndex} ${status} ${isRestoring(server)} ${reset?.id}`;
 }
 
-/** A run does not list the keys of a finished snapshot, so they are read at the step at which the server took or installed it. */
+/** A run does not list the keys of a finished snapshot, so they are read at the step at which the server took or restored it. */
 export function findSnapshotState(
   run: Run,
   server: number,
@@ -34,12 +33,17 @@ export function findSnapshotState(
   upTo = run.frame().header.step,
 ): SnapshotState | null {
   if (!can(run, 'raft')) return null;
-  // Only a wipe lowers the index of a server's snapshot.
+  // A crash can lose a snapshot that is being restored, so that does not count. Only a wipe lowers the index of any other.
+  const hasIt = (step: number) => {
+    const then = run.at(step).frame().servers[server - 1] as FrameServer;
+    return (isRestoring(then) ? then.lastApplied : then.lastIncludedIndex) >= index;
+  };
+  if (!hasIt(upTo)) return null;
   let low = lastReset(run.at(upTo), { server, kind: 'wiped' })?.step ?? 0;
   let high = upTo;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    if (run.at(middle).log(server, 1, 1).lastIncludedIndex >= index) high = middle;
+    if (hasIt(middle)) high = middle;
     else low = middle + 1;
   }
   const steps = [low, Math.max(0, low - 1)];
@@ -75,13 +79,18 @@ export interface SnapshotForm {
 
 /** What a snapshot's cell can say, the fullest first. `isTall`: the cell has room for two lines. */
 export function snapshotForms(
-  { lastIncludedIndex: index, lastIncludedTerm: term }: LogWindow,
+  { lastIncludedIndex: index, lastIncludedTerm: term, isRestoring }: SnapshotFacts,
   state: string,
   isTall: boolean,
   t: CoreStrings,
 ): SnapshotForm[] {
-  const long = t.logs.snapshotThrough(index, term);
-  const short = `≤ ${index} · T${term}`;
+  const long = t.logs.snapshot({
+    lastIncludedIndex: index,
+    lastIncludedTerm: term,
+    lastDiscardedIndex: index,
+    isRestoring,
+  });
+  const short = isRestoring ? `${t.logs.restoring} ≤ ${index}` : `≤ ${index} · T${term}`;
   const withState = state ? [long, short].map((head) => (isTall ? [head, state] : [`${head}: ${state}`])) : [];
   return [
     ...withState.map((lines) => ({ lines, hasTerm: true, hasState: true })),

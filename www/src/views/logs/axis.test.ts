@@ -20,22 +20,22 @@ const long: Axis = { first: 1, last: 100_000, visible: 9 };
 describe('what there is to see', () => {
   test('goes from the first index to one behind the longest log', () => {
     const servers = [
-      { lastIndex: 7, lastIncludedIndex: 0 },
-      { lastIndex: 12, lastIncludedIndex: 5 },
+      { lastIndex: 7, lastDiscardedIndex: 0 },
+      { lastIndex: 12, lastDiscardedIndex: 5 },
     ];
     expect(extentOf(servers)).toEqual({ first: 1, last: 13 });
   });
 
   test('begins where all servers have nothing but a snapshot', () => {
     const servers = [
-      { lastIndex: 70, lastIncludedIndex: 40 },
-      { lastIndex: 90, lastIncludedIndex: 60 },
+      { lastIndex: 70, lastDiscardedIndex: 40 },
+      { lastIndex: 90, lastDiscardedIndex: 60 },
     ];
     expect(extentOf(servers)).toEqual({ first: 40, last: 91 });
   });
 
   test('of empty logs is one empty index, and of no servers, too', () => {
-    expect(extentOf([{ lastIndex: 0, lastIncludedIndex: 0 }])).toEqual({ first: 1, last: 1 });
+    expect(extentOf([{ lastIndex: 0, lastDiscardedIndex: 0 }])).toEqual({ first: 1, last: 1 });
     expect(extentOf([])).toEqual({ first: 1, last: 1 });
   });
 });

@@ -24,9 +24,9 @@ export function capacity(sizePx: number, headPx: number, cellPx: number): number
   return Math.max(1, Math.floor((sizePx - headPx) / cellPx));
 }
 
-/** From the start of all logs, or from where all of them are in snapshots, to one behind the longest. */
-export function extentOf(servers: readonly { lastIndex: number; lastIncludedIndex: number }[]): Extent {
-  const compacted = Math.min(...servers.map(({ lastIncludedIndex }) => lastIncludedIndex));
+/** From the start of all logs, or from where all of them are only in snapshots, to one behind the longest. */
+export function extentOf(servers: readonly { lastIndex: number; lastDiscardedIndex: number }[]): Extent {
+  const compacted = Math.min(...servers.map(({ lastDiscardedIndex }) => lastDiscardedIndex));
   const last = Math.max(0, ...servers.map(({ lastIndex }) => lastIndex));
   return { first: Math.max(1, Number.isFinite(compacted) ? compacted : 1), last: last + 1 };
 }
@@ -92,6 +92,6 @@ export function evenWindow(axis: Axis, first: number): Span {
 /** From so many servers, or visible entries, the view has the part name `dense-logs`. With an overview, all entries are visible. */
 export function isDense({ rows }: LogState, hasOverview = false): boolean {
   const visible = ({ log, lastIndex }: LogRow) =>
-    hasOverview ? lastIndex - log.lastIncludedIndex : log.entries.length;
+    hasOverview ? lastIndex - log.lastDiscardedIndex : log.entries.length;
   return rows.length >= 7 || rows.reduce((sum, row) => sum + visible(row), 0) >= 20;
 }

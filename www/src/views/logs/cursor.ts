@@ -152,7 +152,7 @@ function placeAfterKey({ key, shiftKey }: KeyboardEvent, { server, index }: Plac
   const places: Record<string, Place> = {
     ArrowLeft: { server, index: index - by },
     // A snapshot is one cell, however much it stands for.
-    ArrowRight: { server, index: Math.max(index, rows[at]?.log.lastIncludedIndex ?? 0) + by },
+    ArrowRight: { server, index: Math.max(index, rows[at]?.log.lastDiscardedIndex ?? 0) + by },
     ArrowUp: { server: rows[at - 1]?.id ?? server, index },
     ArrowDown: { server: rows[at + 1]?.id ?? server, index },
     PageUp: { server, index: index - shown.span.count },

@@ -4,6 +4,7 @@ import { hasServer, reveals } from '../../scenario/presentation/highlight.js';
 import {
   type Cell,
   hasBarBefore,
+  hasStrip,
   type IndexPointer,
   isHighlighted,
   LETTER,
@@ -144,7 +145,7 @@ export function cellOf(
       cell.marks.includes('commit') || isBarBefore
         ? html`<span class="commit-bar${isBarBefore ? ' before' : ''}${reveals(highlight, 'commit') ? ' highlighted' : ''}"></span>`
         : nothing
-    }${note ? noteOf(note) : nothing}</td>
+    }${hasStrip(cell) ? html`<span class="snapshot-strip"></span>` : nothing}${note ? noteOf(note) : nothing}</td>
   `;
 }
 
@@ -175,7 +176,7 @@ export function entryOf(
       ? { lines, hasState: false }
       : snapshotFormsOf(grid, row).find((one) => snapshotPx(one) <= widthPx);
     const omits = !form || (row.snapshotState && !form.hasState);
-    return html`<span class="entry compacted${omits ? ' omits' : ''}" role="img" aria-label=${[description, row.snapshotState].filter(Boolean).join(': ')}>${textOf(form?.lines ?? [])}</span>`;
+    return html`<span class="entry compacted${cell.isRestoring ? ' restoring' : ''}${omits ? ' omits' : ''}" role="img" aria-label=${[description, row.snapshotState].filter(Boolean).join(': ')}>${textOf(form?.lines ?? [])}</span>`;
   }
   if (row.look === 'crashed' && reveals(grid.highlight, 'destroyed'))
     return html`<span class="entry destroyed" role="img" aria-label=${description}><span class="struck">${row.labels.get(cell.first)?.[0]}<i></i></span></span>`;

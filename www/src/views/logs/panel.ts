@@ -6,6 +6,7 @@ import { serverNames } from '../../i18n/named.js';
 import type { GivenLogs } from '../../scenario/given-logs.js';
 import { targetsOf } from '../../scenario/presentation/highlight.js';
 import { whileAlive } from '../../store/failure.js';
+import { withDiscarded } from '../../ui/logs/kept-entries.js';
 import { LogHistory } from '../../ui/logs/log-history.js';
 import { logsKey, readLogs } from '../../ui/logs/read.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
@@ -117,7 +118,7 @@ class LogsPanel implements RunPanel {
       conflicts: this.#conflicts,
       chosen: this.#chosen,
     };
-    const logs = { extent: extentOf(frame.servers), compacted, newest: reference.lastIndex };
+    const logs = { extent: extentOf(withDiscarded(frame)), compacted, newest: reference.lastIndex };
     if (this.#view.show(layout, logs, (span) => readLogs(source, span))) this.#shown = this.#key(run);
   }
 

@@ -18,7 +18,7 @@ const MAX_ENTRIES = 12;
 /** A server with its role, its term, its notes and its latest entries. */
 export function describeRow({ plan, facts, logs, scene }: StepLayout, server: ServerFacts): string {
   const { t } = scene;
-  const { id, lastIndex, lastIncludedIndex, lastIncludedTerm } = server;
+  const { id, lastIndex, lastIncludedIndex } = server;
   const { key, postKey } = t.logs;
   const words = wordsOf(t);
   const list = (...parts: unknown[]) => parts.filter(Boolean).join(words.comma);
@@ -30,7 +30,9 @@ export function describeRow({ plan, facts, logs, scene }: StepLayout, server: Se
     if (cell?.kind !== 'entry') return lost ? list(words.entry(index), lost) : [];
     const { term, text } = cell.entry;
     const status = hasLostLog(server, facts) ? words.destroyed : cell.committed ? committed : pending;
-    const faults = looksOf(cell).flatMap((look) => (look === 'committed' || look === 'pending' ? [] : key[look]));
+    const faults = looksOf(cell).flatMap((look) =>
+      look === 'committed' || look === 'pending' || look === 'kept' ? [] : key[look],
+    );
     return list(words.entry(index), words.term(term), text, status, ...faults, lost);
   });
   const notes = notesOf(server, facts, plan.content, t).map(({ text }) => text);
@@ -41,7 +43,7 @@ export function describeRow({ plan, facts, logs, scene }: StepLayout, server: Se
   return sentences(t, [
     list(t.serverName(id), server.description.role, words.term(server.term), ...notes, ...values),
     lastIndex === 0 ? words.empty : '',
-    lastIncludedIndex > 0 ? t.logs.snapshotThrough(lastIncludedIndex, lastIncludedTerm) : '',
+    lastIncludedIndex > 0 ? t.logs.snapshot(server) : '',
     ...entries.slice(-MAX_ENTRIES),
   ]);
 }

@@ -110,10 +110,20 @@ export function changeText(
     hasTimedOut && words.timeout,
     isNewRole || (isNewTerm && after.look !== 'follower') ? stateText(after, t) : isNewTerm && words.term(after.term),
     ...events.map(({ kind, data }) => kind === 'entriesTruncated' && words.truncates(data.first, data.last)),
-    after.lastIncludedIndex > before.lastIncludedIndex && words.snapshot(after.lastIncludedIndex),
-    hasCommitted(before, after, given) && commitText(after),
+    snapshotText(before, after, t),
+    hasCommitted(before, after, given) && !after.isRestoring && commitText(after),
   ];
   return words.list(parts.filter((part) => part !== false));
+}
+
+function snapshotText(before: Server, after: Server, t: CoreStrings): string | false {
+  const words = wordsOf(t);
+  const { lastIncludedIndex: last, firstKeptIndex: first } = after;
+  if (after.isRestoring) return last > before.lastIncludedIndex && words.restoring(last);
+  // A crash ends a restore too, but that has its own note.
+  if (before.isRestoring && last === before.lastIncludedIndex) return words.restored(last);
+  if (last <= before.lastIncludedIndex) return false;
+  return words.list([words.snapshot(last), ...(first ? [words.keeps(rangeText(first, last))] : [])]);
 }
 
 export const commitText = ({ commitIndex }: Server): string => `commitIndex = ${commitIndex}`;

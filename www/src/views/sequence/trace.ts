@@ -7,6 +7,7 @@ import { readMembership } from '../../analysis/cluster/membership.js';
 import { repeatedRepliesIn } from '../../analysis/cluster/repeated-replies.js';
 import { type Appearance, appearance, type EventView, isSpare, type OperationView } from '../../analysis/index.js';
 import type { MessageData } from '../../engine/catalog/types.js';
+import { isRestoring } from '../../engine/frame.js';
 import type { Run, RunState } from '../../engine/run.js';
 import type { Position } from '../../scenario/presentation/story.js';
 
@@ -18,6 +19,9 @@ export interface Server {
   commitIndex: number;
   lastIndex: number;
   lastIncludedIndex: number;
+  /** The first entry that `keep` has kept beside the snapshot. */
+  firstKeptIndex: number | undefined;
+  isRestoring: boolean;
   isSpare: boolean;
   /** It is a learner, and has no other role. */
   isLearner: boolean;
@@ -173,7 +177,19 @@ export class Trace {
       if (!isSpare(server)) this.members.add(id);
       const look = appearance(server);
       const isLearner = look === 'follower' && membership.servers[id - 1]?.member === 'learner';
-      return { id, look, term, leader, commitIndex, lastIndex, lastIncludedIndex, isSpare: isSpare(server), isLearner };
+      return {
+        id,
+        look,
+        term,
+        leader,
+        commitIndex,
+        lastIndex,
+        lastIncludedIndex,
+        firstKeptIndex: server.keepsEntries ? server.firstRetainedIndex : undefined,
+        isRestoring: isRestoring(server),
+        isSpare: isSpare(server),
+        isLearner,
+      };
     });
   }
 
@@ -287,6 +303,7 @@ const differs = (a: Server, b: Server): boolean =>
   a.isLearner !== b.isLearner ||
   a.term !== b.term ||
   a.commitIndex !== b.commitIndex ||
+  a.isRestoring !== b.isRestoring ||
   a.lastIncludedIndex !== b.lastIncludedIndex;
 
 function cutsOf(state: RunState, servers: Server[]): Link[] {

@@ -1,4 +1,4 @@
-import type { Cell, IndexPointer, Reference } from '../../../scenario/presentation/log-cells.js';
+import type { Cell, IndexPointer, Reference, SnapshotFacts } from '../../../scenario/presentation/log-cells.js';
 
 /** Strings of the logs panel. */
 export const logs = {
@@ -17,6 +17,14 @@ export const logs = {
   members: (voters: string, old: string, learners: string): string =>
     `${old && `old voters ${old}; new `}voters ${voters}${learners && `; learners ${learners}`}`,
   snapshotThrough: (index: number, term?: number): string => `snapshot through ${index}${term ? `, term ${term}` : ''}`,
+  /** All that a snapshot's look says. A term of 0 is left out. */
+  snapshot: (facts: SnapshotFacts): string => {
+    const { lastIncludedIndex: last, lastIncludedTerm, lastDiscardedIndex, isRestoring } = facts;
+    const first = lastDiscardedIndex + 1;
+    const kept = first > last ? '' : `, keeps ${first === last ? last : `${first} to ${last}`}`;
+    return `${isRestoring ? 'restoring ' : ''}${logs.snapshotThrough(last, lastIncludedTerm)}${kept}`;
+  },
+  restoring: 'restoring',
   safe: (last: number): string =>
     last === 0
       ? 'No entry is certain to survive'
@@ -38,6 +46,8 @@ export const logs = {
     commit: 'its commitIndex',
     conflict: 'conflicting',
     volatile: 'not on disk yet',
+    kept: 'in the snapshot, and still kept',
+    restoring: 'snapshot being restored',
     overwritten: 'overwritten',
     wasCommitted: 'overwritten, was committed',
     wasAcknowledged: 'overwritten, was acknowledged',
@@ -78,7 +88,10 @@ function facts(cell: Cell, reference: Reference): string[] {
     case 'empty':
       return ['no entry'];
     case 'snapshot':
-      return [`in the snapshot up to index ${cell.lastIncludedIndex}, term ${cell.lastIncludedTerm}`];
+      return [
+        `in the snapshot up to index ${cell.lastIncludedIndex}, term ${cell.lastIncludedTerm}`,
+        cell.isRestoring ? 'being restored' : '',
+      ];
     case 'entry': {
       const { entry, committed, known, applied, durable, conflict } = cell;
       return [
@@ -87,6 +100,7 @@ function facts(cell: Cell, reference: Reference): string[] {
         known ? 'committed' : committed ? 'committed (not known here)' : 'not committed',
         applied ? 'applied' : 'not applied',
         durable ? 'on disk' : 'not yet on disk',
+        cell.isKept ? logs.key.kept : '',
         ...(conflict?.kind === 'differs' ? [`conflict: ${nameOf(reference)} has term ${conflict.term} here`] : []),
         ...(conflict?.kind === 'superseded' ? ['conflict: another entry was committed here'] : []),
         ...(conflict?.kind === 'extra' ? [`extra: the log of ${nameOf(reference)} ends at ${conflict.lastIndex}`] : []),

@@ -16,6 +16,12 @@ export const logs: Strings['logs'] = {
   members: (voters, old, learners) =>
     `${old ? `旧配置 ${old}；新配置` : '投票成员'} ${voters}${learners && `；Learner ${learners}`}`,
   snapshotThrough: (index: number, term?: number): string => `快照（至索引 ${index}${term ? `，任期 ${term}` : ''}）`,
+  snapshot: ({ lastIncludedIndex: last, lastIncludedTerm, lastDiscardedIndex, isRestoring }) => {
+    const first = lastDiscardedIndex + 1;
+    const kept = first > last ? '' : `，保留条目 ${first === last ? last : `${first} 至 ${last}`}`;
+    return `${isRestoring ? '正在恢复' : ''}${logs.snapshotThrough(last, lastIncludedTerm)}${kept}`;
+  },
+  restoring: '恢复中',
   safe: (last: number): string =>
     last === 0 ? '所有条目都可能被覆盖' : `之后的每个 Leader 都有条目 ${last > 1 ? `1 至 ${last}` : '1'}`,
   roleInTerm: (role: string, term: number): string => `${role}，任期 ${term}`,
@@ -33,6 +39,8 @@ export const logs: Strings['logs'] = {
     commit: '该节点的 commitIndex',
     conflict: '有冲突',
     volatile: '尚未持久化',
+    kept: '已进快照，仍保留',
+    restoring: '正在恢复的快照',
     overwritten: '被覆盖',
     wasCommitted: '已提交却被覆盖',
     wasAcknowledged: '已向客户端确认却被覆盖',
@@ -73,7 +81,10 @@ function facts(cell: Cell, reference: Reference): string[] {
     case 'empty':
       return ['没有条目'];
     case 'snapshot':
-      return [`已压缩进快照，直到索引 ${cell.lastIncludedIndex}，任期 ${cell.lastIncludedTerm}`];
+      return [
+        `已压缩进快照，直到索引 ${cell.lastIncludedIndex}，任期 ${cell.lastIncludedTerm}`,
+        cell.isRestoring ? '正在恢复' : '',
+      ];
     case 'entry': {
       const { entry, committed, known, applied, durable, conflict } = cell;
       return [
@@ -82,6 +93,7 @@ function facts(cell: Cell, reference: Reference): string[] {
         known ? '已提交' : committed ? '已提交（该节点还不知道）' : '未提交',
         applied ? '已应用' : '未应用',
         durable ? '已持久化' : '尚未持久化',
+        cell.isKept ? logs.key.kept : '',
         ...(conflict?.kind === 'differs' ? [`冲突：${nameOf(reference)} 此处的任期是 ${conflict.term}`] : []),
         ...(conflict?.kind === 'superseded' ? ['冲突：此处已提交了另一个条目'] : []),
         ...(conflict?.kind === 'extra' ? [`多余：${nameOf(reference)} 的日志到 ${conflict.lastIndex} 为止`] : []),

@@ -1,7 +1,7 @@
 // Paints the logs of a poster or a picture. views/logs/post has decided every text and its place.
 
 import { reveals } from '../../../scenario/presentation/highlight.js';
-import { type IndexPointer, LETTER, roleLetter } from '../../../scenario/presentation/log-cells.js';
+import { hasStrip, type IndexPointer, LETTER, roleLetter } from '../../../scenario/presentation/log-cells.js';
 import { hatchLines } from '../../../ui/graphics/hatching.js';
 import { box, type Mark, n, type PathMark, path } from '../../../ui/graphics/marks.js';
 import { measure } from '../../../ui/graphics/text.js';
@@ -38,7 +38,11 @@ const LOOKS: Record<EntryLook, Look> = {
   pending: PENDING,
   volatile: { dash: [1, 2] },
   conflict: { stroke: LIGHT.candidate },
+  kept: {},
 };
+const RESTORING: Look = { stroke: tintOf(0).stroke, dash: [3, 2] };
+/** The strip of a snapshot reaches one pixel below the cells. */
+const STRIP = { px: 3, insidePx: 2 };
 const VACATED: Look = { stroke: LIGHT['line-strong'], dash: [3, 2] };
 const MARKED: Look = { stroke: LIGHT.accent, strokeWidth: 2 };
 
@@ -50,6 +54,9 @@ export const hatching = (area: Area): Mark =>
 /** A box whose border lies inside the area. */
 const outlined = ({ x, y, width, height }: Area, radius: number, look: Look): Mark =>
   path(box(x + 0.5, y + 0.5, width - 1, height - 1, radius), look);
+
+const strip = (x: number, width: number, bottom: number): Mark =>
+  path(box(x, bottom - STRIP.insidePx, width, STRIP.px), { fill: tintOf(0).stroke });
 
 export function drawTable(scene: PosterMoment, layout: LogsLayout, logs: DrawnLogs, hasHeading: boolean): Mark[] {
   const middle = INDEXES_PX / 2;
@@ -82,11 +89,14 @@ function drawRow(
   const fill = drawn.isHighlighted ? LIGHT.accent : row.look === 'crashed' && !room ? LIGHT.crashed : LIGHT.ink;
   const bar = (x: number) =>
     path(box(x, 0, 2, height), { fill: reveals(highlight, 'commit') ? LIGHT.accent : LIGHT.ink });
+  const covered = cells.filter(({ cell }) => hasStrip(cell));
+  const [from, to] = [covered[0], covered.at(-1)];
   return [
     ...(hasDot ? dot : []),
     label(name, 4 + (hasDot ? DOT_PX : 0), y, { ...BOLD, size: NAME_FONT, anchor: 'start', fill }),
     ...(isCut.before ? [label(EDGE_SIGNS.before, layout.head.px - 6, y, EDGE)] : []),
     ...cells.flatMap((cell) => moved(drawCell(cell, height), cell.x, 0)),
+    ...(from && to ? [strip(from.x, to.x + to.width - from.x, height)] : []),
     ...cells.flatMap(({ bar: side, x, width }) => (side ? bar(side === 'after' ? x + width : x - 2) : [])),
     ...(isCut.after ? [label(EDGE_SIGNS.after, right + 4, y, EDGE)] : []),
     ...notes.map(({ text, x, isRole }) =>
@@ -112,7 +122,7 @@ function drawCell(drawn: DrawnCell, height: number): Mark[] {
 
 function lookOf({ cell, struck, isDestroyed }: DrawnCell): Look | undefined {
   if (cell.kind === 'empty') return struck && { ...VACATED, stroke: tintOf(0).stroke };
-  if (cell.kind === 'snapshot') return { ...tintOf(0), stroke: LIGHT.line };
+  if (cell.kind === 'snapshot') return cell.isRestoring ? RESTORING : { ...tintOf(0), stroke: LIGHT.line };
   if (isDestroyed) return VACATED;
   return Object.assign({}, tintOf(cell.entry.term), ...looksOf(cell).map((look) => LOOKS[look]));
 }
@@ -167,8 +177,14 @@ export function drawLegend({ items, more }: Pick<PlacedLegend, 'items' | 'more'>
 function sampleOf({ key, term, samplePx }: LegendItem): Mark[] {
   const area = { x: 0, y: 2.5, width: samplePx, height: 11 };
   if (isEntryLook(key))
-    return [outlined(area, 3, { ...tintOf(term), ...LOOKS[key] }), ...(key === 'conflict' ? [hatching(area)] : [])];
+    return [
+      outlined(area, 3, { ...tintOf(term), ...LOOKS[key] }),
+      ...(key === 'conflict' ? [hatching(area)] : []),
+      ...(key === 'kept' ? [strip(0, samplePx, area.y + area.height)] : []),
+    ];
   switch (key) {
+    case 'restoring':
+      return [outlined(area, 3, RESTORING)];
     case 'safe':
     case 'joint':
     case 'change':

@@ -23,7 +23,7 @@ export function drawBand(
     const text = labelOf(part, row);
     const label = textPx(text) <= px ? svg`<text x="50%" y="50%">${text}</text>` : nothing;
     const bar = lastOf(part) === row.commitIndex ? html`<i class="band-commit"></i>` : nothing;
-    return html`<svg class="entry ${lookOf(part)}${px < THIN_PX ? ' thin' : ''}" width=${px}>${label}</svg>${bar}`;
+    return html`<svg class="entry ${lookOf(part, row)}${px < THIN_PX ? ' thin' : ''}" width=${px}>${label}</svg>${bar}`;
   });
   const description = describeBand(t, row, parts, span);
   return html`<span class="log-band" role="img" aria-label=${description} title=${description}>${drawn}</span>`;
@@ -46,7 +46,7 @@ export function describeBand(t: Strings, row: LogRow, parts: readonly Part[], sp
         ]
       : [words.noEntries];
   const facts = [
-    parts[0]?.kind === 'snapshot' && t.logs.snapshotThrough(row.log.lastIncludedIndex),
+    parts[0]?.kind === 'snapshot' && t.logs.snapshot({ ...row.log, lastIncludedTerm: 0 }),
     ...entries,
     contains(span, row.commitIndex) && `commitIndex ${row.commitIndex}`,
     conflict !== undefined && words.conflict(row.firstConflict ?? conflict.first),
@@ -56,8 +56,9 @@ export function describeBand(t: Strings, row: LogRow, parts: readonly Part[], sp
 }
 
 /** The classes are those of a cell. */
-function lookOf(part: Part): string {
-  if (part.kind !== 'entries') return part.kind === 'snapshot' ? 'compacted' : 'blank';
+function lookOf(part: Part, { log }: LogRow): string {
+  if (part.kind !== 'entries')
+    return part.kind === 'missing' ? 'blank' : `compacted${log.isRestoring ? ' restoring' : ''}`;
   const tint = part.firstTerm === part.lastTerm ? termTint(part.lastTerm) : 'several-terms';
   return `${tint} ${part.isCommitted ? 'committed' : 'pending'}${part.isConflict ? ' conflict' : ''}`;
 }

@@ -11,6 +11,7 @@ import { type Action, Cluster, type FrameServer, RaftError, type RuleName } from
 import { en as t } from '../../../i18n/en/index.js';
 import { NO_HIGHLIGHT } from '../../../scenario/presentation/highlight.js';
 import { cellsOf, type LogRow } from '../../../scenario/presentation/log-cells.js';
+import { withDiscarded } from '../../../ui/logs/kept-entries.js';
 import { LogHistory } from '../../../ui/logs/log-history.js';
 import { readLogs } from '../../../ui/logs/read.js';
 import { evenWindow, extentOf, lastFirst, lastOf, type Span } from '../axis.js';
@@ -36,8 +37,7 @@ const indexesOf = ({ first, count }: Span): number[] => Array.from({ length: cou
 
 /** Checks a window at a random place. `seen` collects the looks that were checked. */
 function check(run: Cluster, source: OverviewSource, truth: RunTruth, random: Random, seen: Set<string>): void {
-  const { servers } = run.frame();
-  const extent = extentOf(servers);
+  const extent = extentOf(withDiscarded(run.frame()));
   const axis = { first: extent.first, last: extent.last - 1, visible: COLUMNS };
   const window = evenWindow(
     axis,

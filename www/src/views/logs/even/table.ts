@@ -80,8 +80,10 @@ export function drawTable(table: EvenTable, plain: Grid): TemplateResult {
 function linesOf({ t, lineCount, measure }: EvenTable, row: LogRow, cell: Cell, widthPx: number): string[] {
   if (cell.kind === 'entry')
     return wrap(row.labels.get(cell.first)?.[0] ?? '', cell.entry.term, lineCount, widthPx, measure);
-  const { lastIncludedIndex: index, lastIncludedTerm: term } = row.log;
-  const { snapshot } = t.logOverview;
-  const texts = [t.logs.snapshotThrough(index, term), t.logs.snapshotThrough(index), `${snapshot} ≤${index}`];
-  return [texts.find((text) => measure(text, FONT_PX) + SNAPSHOT_FRAME_PX <= widthPx) ?? snapshot];
+  const { lastIncludedIndex: index, lastIncludedTerm: term, isRestoring } = row.log;
+  const word = isRestoring ? t.logs.restoring : t.logOverview.snapshot;
+  const long = isRestoring
+    ? [t.logs.snapshot(row.log)]
+    : [t.logs.snapshotThrough(index, term), t.logs.snapshotThrough(index)];
+  return [[...long, `${word} ≤${index}`].find((text) => measure(text, FONT_PX) + SNAPSHOT_FRAME_PX <= widthPx) ?? word];
 }

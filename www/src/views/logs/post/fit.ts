@@ -62,7 +62,7 @@ export function fitLogs(ofStory: LogsLayout, needs: StepNeeds, step: number, t: 
 }
 
 const highlightedSnapshots = ({ snapshots, marked }: StepNeeds): LogRow[] =>
-  snapshots.filter(({ log, snapshotState }) => snapshotState && marked.includes(log.lastIncludedIndex));
+  snapshots.filter(({ log, snapshotState }) => snapshotState && marked.includes(log.lastDiscardedIndex));
 
 /** Whether it leaves out a column or cuts a command. */
 const hidesMore = ({ layout, span }: FittedLogs, { logs, end }: StepNeeds): boolean =>
@@ -98,8 +98,8 @@ function withColumns(layout: LogsLayout, { logs }: StepNeeds): LogsLayout {
 /** What a snapshot's cell lacks for each of its forms, the fullest first. If its state is asked for, all of them have it. */
 function lackingPx(layout: LogsLayout, first: number, row: LogRow, { logs }: StepNeeds, t: CoreStrings): number[] {
   const { log, snapshotState = '' } = row;
-  const lettersPx = (logs.columns.get(log.lastIncludedIndex)?.letters ?? 0) * LETTER_PX;
-  const roomPx = widthsOf(layout, first, log.lastIncludedIndex) - PADDING - lettersPx;
+  const lettersPx = (logs.columns.get(log.lastDiscardedIndex)?.letters ?? 0) * LETTER_PX;
+  const roomPx = widthsOf(layout, first, log.lastDiscardedIndex) - PADDING - lettersPx;
   return snapshotForms(log, snapshotState, layout.rowPx >= leastRowPx(SMALL, 2, false), t)
     .filter(({ hasState }) => hasState || !snapshotState)
     .map(({ lines }) => Math.ceil(Math.max(...lines.map((line) => layout.measure(line, SMALL)))) - roomPx);
@@ -111,7 +111,7 @@ function withSnapshots(fitted: FittedLogs, needs: StepNeeds, t: CoreStrings): Fi
   const columns = new Map(fitted.layout.columns);
   const layout = { ...fitted.layout, columns };
   for (const row of needs.snapshots) {
-    const index = row.log.lastIncludedIndex;
+    const index = row.log.lastDiscardedIndex;
     if (!contains(span, index) || !(row.snapshotState || index === layout.story.first)) continue;
     // Only a state may take the room of the entries to come.
     const last = row.snapshotState ? needs.end : Math.max(...columns.keys());
@@ -150,8 +150,8 @@ function narrowed(layout: LogsLayout, needs: StepNeeds, t: CoreStrings) {
   const wholePx = (index: number) => pxOf(index, 'command', { ...layout, mostPx: Infinity });
   const halfPx = Math.floor(layout.roomPx / 2);
   function showSnapshots(rows: readonly LogRow[], mostPx: number): void {
-    for (const row of rows.filter(({ log }) => isInView(log.lastIncludedIndex))) {
-      const index = row.log.lastIncludedIndex;
+    for (const row of rows.filter(({ log }) => isInView(log.lastDiscardedIndex))) {
+      const index = row.log.lastDiscardedIndex;
       const px = widthAt(narrow, index) + (lackingPx(narrow, first, row, needs, t).at(-1) ?? 0);
       grant(index, Math.min(px, mostPx), MIN_CUT_PX);
     }

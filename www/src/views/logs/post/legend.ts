@@ -76,6 +76,7 @@ export function legendOf(rows: readonly DrawnRow[], { safeIndex }: LogState, con
     })),
     item('commit', `commitIndex${commits}`, commits !== '', 2),
     ...Object.values(TRACE_KEYS).map((key) => item(key, words[key], looks.includes(key))),
+    item('restoring', words.restoring, looks.includes('restoring')),
     ...UNUSUAL_LOOKS.filter((key) => looks.includes(key) && !(key === 'pending' && isDoomed)).map((key) =>
       item(key, key === 'pending' ? pending : words[key], true, 18, sampleTerm(key, cells)),
     ),

@@ -20,7 +20,7 @@ export interface StepNeeds extends Subjects {
   end: number;
   /** Where all logs are in snapshots, or else the story's first index. */
   start: number;
-  /** The rows that have a snapshot. */
+  /** The rows that have a snapshot's cell. */
   snapshots: LogRow[];
 }
 
@@ -57,7 +57,7 @@ export function needsAt(story: StoryLogs, run: Run, history: LogHistory, context
     ...subjects,
     logs: { ...story, columns, roles: new Set(rows.map(({ note }) => note ?? '')) },
     end,
-    start: Math.max(story.first, Math.min(end, ...rows.map(({ log }) => log.lastIncludedIndex))),
-    snapshots: rows.filter(({ log }) => log.lastIncludedIndex >= story.first),
+    start: Math.max(story.first, Math.min(end, ...rows.map(({ log }) => log.lastDiscardedIndex))),
+    snapshots: rows.filter(({ log }) => log.lastDiscardedIndex >= story.first),
   };
 }

@@ -15,6 +15,7 @@ import {
 } from '../../../scenario/presentation/log-cells.js';
 import { endOf, momentAt, type Story, startOf } from '../../../scenario/presentation/story.js';
 import { describeLogRow } from '../../../ui/describe-server.js';
+import { drawnLog, lastDiscardedIndex } from '../../../ui/logs/kept-entries.js';
 import { aliasOf, describeShown, progressOf } from '../../../ui/logs/read.js';
 import { contextAt, highlightOf, isNamedIn, labelsInPost, type StepContext } from '../../../ui/logs/step-context.js';
 
@@ -110,7 +111,7 @@ export function readStoryLogs(run: Run, story: Story | null, now: StepContext): 
   const state = stateAt(first);
   const drawn = drawnServers(state.frame(), readMembership(state));
   const names = serverNames(header.servers, t).map((name, i) => [aliasOf(run, i + 1), name].join(' ').trim());
-  const compacted = Math.min(...drawn.map(({ lastIncludedIndex }) => lastIncludedIndex));
+  const compacted = Math.min(...drawn.map((server) => lastDiscardedIndex(state.frame(), server)));
   columnAt(columns, Math.max(1, compacted));
   return { names, rows, first: Math.max(1, compacted), isCompacted: compacted > 1, columns, roles, captions };
 }
@@ -145,7 +146,7 @@ function addEntries(columns: Map<number, StoryColumn>, state: RunState, context:
   const meant = targetsOf(highlight, 'entries').map(({ first }) => first);
   for (const { id, lastIndex } of state.frame().servers)
     for (const from of new Set([Math.max(1, lastIndex - MAX_ENTRIES + 1), ...meant])) {
-      const log = state.log(id, from, MAX_ENTRIES);
+      const log = drawnLog(state, id, from, MAX_ENTRIES);
       const described = describeShown(state, log, context);
       for (const entry of log.entries) {
         const added = addEntry(columns, entry, described.get(entry.index)?.labels, given);
@@ -203,10 +204,12 @@ export function subjectsAt(state: RunState, { highlight, caption, given, since =
     const at = markedIndexes({ ...server, progress: progressOf(frame, server.id) });
     return marks.flatMap((mark) => at[mark] || []);
   });
-  const snapshots = reveals(highlight, 'snapshot') ? servers.map((server) => server.lastIncludedIndex) : [];
+  const snapshots = reveals(highlight, 'snapshot')
+    ? servers.flatMap((server) => [server.lastIncludedIndex, lastDiscardedIndex(frame, server)])
+    : [];
   const [conflicting, named] = [[], []] as [number[], number[]];
   for (const { id, lastIndex } of servers) {
-    const { entries, firstIndex } = state.log(id, Math.max(1, lastIndex - RECENT_ENTRIES + 1), RECENT_ENTRIES);
+    const { entries, firstIndex } = drawnLog(state, id, Math.max(1, lastIndex - RECENT_ENTRIES + 1), RECENT_ENTRIES);
     const log = state.log(reference, firstIndex, RECENT_ENTRIES);
     for (const entry of entries) {
       if (conflictOf(entry, { log })) conflicting.push(entry.index);

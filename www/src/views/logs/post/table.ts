@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { termTint } from '../../../analysis/index.js';
 import type { CoreStrings } from '../../../i18n/index.js';
-import { LETTER, roleLetter } from '../../../scenario/presentation/log-cells.js';
+import { hasStrip, LETTER, roleLetter } from '../../../scenario/presentation/log-cells.js';
 import { isEntryLook, looksOf, SAMPLES } from '../../../ui/log-keys.js';
 import { struckParts } from '../../../ui/logs/labels.js';
 import type { Place } from '../cursor.js';
@@ -76,12 +76,12 @@ function cellOf(
         html`<span class="overwritten${was === 'uncommitted' ? '' : ' alarming'}${struck.isTag ? ' tag' : ''}" data-was=${was} aria-hidden="true" .style=${styleOf(struck)}>${struckText(struck.lines.join(''))}</span>`
       }${letters.map(({ mark, x, y }) => html`<b class="log-mark ${mark}" aria-hidden="true" .style=${`left: ${x}px; top: ${y}px`}>${LETTER[mark]}</b>`)}${
         bar && html`<span class="commit-bar ${bar}${highlightsCommit ? ' highlighted' : ''}"></span>`
-      }${drawn === cells.at(-1) ? notes.map((note) => html`<span class="log-note" .style=${`left: ${note.x - drawn.x}px`}>${note.text}</span>`) : nothing}</td>`;
+      }${hasStrip(cell) ? html`<span class="snapshot-strip${drawn === cells[0] ? '' : ' joined'}"></span>` : nothing}${drawn === cells.at(-1) ? notes.map((note) => html`<span class="log-note" .style=${`left: ${note.x - drawn.x}px`}>${note.text}</span>`) : nothing}</td>`;
 }
 
 function classesOf({ cell, struck, isSafe, isDestroyed }: DrawnCell): string {
   if (cell.kind === 'empty') return struck ? 'blank vacated' : 'blank';
-  if (cell.kind === 'snapshot') return 'compacted';
+  if (cell.kind === 'snapshot') return cell.isRestoring ? 'compacted restoring' : 'compacted';
   if (isDestroyed) return 'destroyed';
   return [termTint(cell.entry.term), ...looksOf(cell), ...(isSafe ? ['safe'] : [])].join(' ');
 }
@@ -97,7 +97,8 @@ export const legendItem = (item: LegendItem, style = ''): TemplateResult =>
   html`<span class="log-key" data-key=${item.key} aria-hidden=${item.key === 'safe' ? nothing : 'true'} .style=${style}>${sampleOf(item)}${item.text}</span>`;
 
 function sampleOf({ key, term }: LegendItem): TemplateResult | typeof nothing {
-  if (isEntryLook(key) || key === 'commit') return html`<i class="log-swatch ${SAMPLES[key]} ${termTint(term)}"></i>`;
+  if (isEntryLook(key) || key === 'commit' || key === 'restoring')
+    return html`<i class="log-swatch ${SAMPLES[key]} ${termTint(term)}"></i>`;
   switch (key) {
     case 'safe':
     case 'joint':

@@ -6,7 +6,7 @@ import { hides } from '../../../scenario/presentation/hide.js';
 import { reveals } from '../../../scenario/presentation/highlight.js';
 import { groupsOf, most, range, unique } from '../lists.js';
 import { type EntryText, pairOf } from './entries.js';
-import type { RowsScene } from './facts.js';
+import { hasKeptEntries, type RowsScene } from './facts.js';
 import { disputedKeys } from './state.js';
 import type { Sample } from './survey.js';
 
@@ -36,6 +36,8 @@ export interface Content {
   hasJointConfiguration: boolean;
   /** A single link is cut or highlighted. */
   hasLinks: boolean;
+  /** How many of a snapshot's entries some server keeps. The snapshot then needs room below the log: for its strip, or also its title. */
+  kept: 'none' | 'some' | 'all';
 }
 
 /** The most walls that get room, at a caption and between captions. Further walls share that room. */
@@ -63,6 +65,9 @@ export function contentOf({ run, story, moves, highlight }: RowsScene, samples: 
     hasFaults: samples.some(({ sides, cuts }) => sides.length > 1 || cuts.length > 0),
     targets: samples.flatMap((sample) => sample.highlight),
   });
+  const keeping = samples.flatMap(({ servers }) =>
+    servers.filter((one) => ids.includes(one.id) && hasKeptEntries(one)),
+  );
   const allEntries = samples.flatMap((sample) => sample.entries);
   const entries = groupsOf(allEntries, ({ index, term, text }) => `${index} ${term} ${text}`).map(([entry]) => entry);
   // In a playable figure, the user writes to the key that was used last.
@@ -94,6 +99,7 @@ export function contentOf({ run, story, moves, highlight }: RowsScene, samples: 
         samples.some(({ highlight }) => reveals(highlight, 'configuration'))),
     hasJointConfiguration: needs.some(({ hasJointConfiguration }) => hasJointConfiguration),
     hasLinks: samples.some(({ cuts, highlight }) => cuts.length > 0 || highlight.some(({ kind }) => kind === 'link')),
+    kept: keeping.some((one) => one.lastDiscardedIndex === 0) ? 'all' : keeping.length > 0 ? 'some' : 'none',
   };
 }
 

@@ -20,13 +20,14 @@ import { can, type Run, type RunState } from '../../../engine/run.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import { hides } from '../../../scenario/presentation/hide.js';
 import { type Highlight, hasClient, reveals } from '../../../scenario/presentation/highlight.js';
-import type { LogRow } from '../../../scenario/presentation/log-cells.js';
+import type { LogRow, SnapshotFacts } from '../../../scenario/presentation/log-cells.js';
 import type { Story } from '../../../scenario/presentation/story.js';
 import { markersOf } from '../../../store/queries/marker-feed.js';
 import { QuorumFinder } from '../../../store/queries/quorum-finder.js';
 import { findPartitionGroups, snapshotProgress, snapshotsWritten } from '../../../ui/cluster/facts.js';
 import { withRefusedChange } from '../../../ui/cluster/refused-change.js';
 import { describeServer, type ServerDescription } from '../../../ui/describe-server.js';
+import { drawnLog } from '../../../ui/logs/kept-entries.js';
 import { progressOf } from '../../../ui/logs/read.js';
 import type { SnapshotState } from '../../../ui/logs/snapshots.js';
 import { range, unique } from '../lists.js';
@@ -50,7 +51,7 @@ export interface RowsScene {
   opened?: { server: number; index: number } | undefined;
 }
 
-export interface ServerFacts extends FrameServer {
+export interface ServerFacts extends FrameServer, SnapshotFacts {
   look: Appearance;
   description: ServerDescription;
   /** It has crashed, or has been removed. */
@@ -65,7 +66,6 @@ export interface ServerFacts extends FrameServer {
   /** How much of a snapshot it has received or written, from 0 to 1. */
   receiving: number | null;
   written: number | undefined;
-  lastIncludedTerm: number;
   /** What its snapshot holds. A survey reads that only where it is highlighted. */
   snapshot: SnapshotState | null;
 }
@@ -117,6 +117,7 @@ export function readFacts({ run, story, highlight, t, moves }: RowsScene, at?: n
   const servers = drawnServers(frame, membership).map((server): ServerFacts => {
     const { id } = server;
     const status = membership.servers[id - 1] as MemberStatus;
+    const { lastIncludedTerm, lastDiscardedIndex, isRestoring } = drawnLog(state, id, 1, 0);
     return {
       ...server,
       look: appearance(server),
@@ -129,7 +130,9 @@ export function readFacts({ run, story, highlight, t, moves }: RowsScene, at?: n
       progress: progressOf(frame, id),
       receiving: snapshotProgress(frame, id),
       written: written.get(id),
-      lastIncludedTerm: state.log(id, 1, 0).lastIncludedTerm,
+      lastIncludedTerm,
+      lastDiscardedIndex,
+      isRestoring,
       snapshot: null,
     };
   });
@@ -178,6 +181,8 @@ export function readFacts({ run, story, highlight, t, moves }: RowsScene, at?: n
     facts.quorums = at === undefined ? new QuorumFinder().find(run, frame, markersOf(run)) : widestQuorums(servers);
   return facts;
 }
+
+export const hasKeptEntries = (server: ServerFacts): boolean => server.lastDiscardedIndex < server.lastIncludedIndex;
 
 export const isCampaigning = ({ look }: ServerFacts): boolean => look === 'candidate' || look === 'preCandidate';
 

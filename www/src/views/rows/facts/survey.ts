@@ -3,6 +3,7 @@
 import { reveals, targetsOf } from '../../../scenario/presentation/highlight.js';
 import { endOf, momentAt, type Story, startOf } from '../../../scenario/presentation/story.js';
 import { markersOf } from '../../../store/queries/marker-feed.js';
+import { drawnLog } from '../../../ui/logs/kept-entries.js';
 import { describeShown } from '../../../ui/logs/read.js';
 import { highlightOf, labelsInPost } from '../../../ui/logs/step-context.js';
 import { groupsOf, unique } from '../lists.js';
@@ -55,9 +56,9 @@ export function sampleOf(scene: RowsScene, isStop: boolean, at?: number): Sample
   const facts = readFacts(scene, at);
   const state = at === undefined ? scene.run : scene.run.at(at);
   const given = scene.story?.given;
-  const logs = groupsOf(facts.servers, (one) => `${one.lastIncludedIndex} ${one.lastIndex} ${one.lastTerm}`);
+  const logs = groupsOf(facts.servers, (one) => `${one.lastDiscardedIndex} ${one.lastIndex} ${one.lastTerm}`);
   const entries = logs.flatMap(([{ id, lastIndex }]) => {
-    const log = state.log(id, Math.max(1, lastIndex - RECENT_ENTRIES + 1), RECENT_ENTRIES);
+    const log = drawnLog(state, id, Math.max(1, lastIndex - RECENT_ENTRIES + 1), RECENT_ENTRIES);
     const described = describeShown(state, log, { ...scene, given });
     return log.entries.map((entry) => {
       const [text = ''] = labelsInPost(entry, described.get(entry.index)?.labels, given);

@@ -1,12 +1,13 @@
 // Gives each index of the logs a priority and its widths, from which fold.ts makes the columns.
 
-import type { Facts } from '../facts/facts.js';
+import { type Facts, hasKeptEntries } from '../facts/facts.js';
 import type { Logs, Slot } from '../facts/logs.js';
 import { most } from '../lists.js';
 import { wordsOf } from '../strings.js';
 import { CELL_GAP_PX, foldedPx, sharedPx, wholePx } from './cells.js';
 import { type Column, foldColumns, type IndexNeeds, PRIORITY } from './fold.js';
 import type { Plan } from './plan.js';
+import { snapshotPx } from './snapshots.js';
 import { FONT } from './view.js';
 
 /** What a column needs beyond the text of its range, such as "3–9", and beyond the end of a log, such as "to 7". */
@@ -21,7 +22,8 @@ export function columnsAt(plan: Plan, { servers }: Facts, logs: Logs, openedInde
   const indexes = [...logs.slots].map(([index, byServer]) => {
     const slots = [...byServer.values()];
     const priority = index === openedIndex ? PRIORITY.opened : priorityOf(slots, index === newestIndex);
-    return needsOf(plan, index, slots, priority);
+    const isFirstKept = servers.some((one) => hasKeptEntries(one) && one.lastDiscardedIndex + 1 === index);
+    return { ...needsOf(plan, index, slots, priority), isFirstKept };
   });
   const unplanned = indexes.filter(({ index, isCompacted }) => isCompacted && !plan.horizontal.columnPx.has(index));
   return foldColumns({
@@ -29,7 +31,9 @@ export function columnsAt(plan: Plan, { servers }: Facts, logs: Logs, openedInde
     x: plan.horizontal.logX,
     roomPx: plan.horizontal.logPx,
     logEnds,
-    snapshotEnds: servers.flatMap(({ lastIncludedIndex }) => lastIncludedIndex || []),
+    snapshots: servers
+      .filter(({ lastDiscardedIndex }) => lastDiscardedIndex > 0)
+      .map((server) => ({ last: server.lastDiscardedIndex, px: snapshotPx(server, plan.view) })),
     unplannedEnd: most(unplanned.map(({ index }) => index)),
     rangePx: (first, last) => Math.ceil(measure(`${first}–${last}`, FONT.small, true)) + RANGE_PADDING_PX,
     logEndPx: (index) => measure(wordsOf(t).endsAt(index), FONT.small) + LOG_END_PADDING_PX,
@@ -45,7 +49,12 @@ function priorityOf(slots: Slot[], isNewest: boolean): number {
   return hasCommand ? PRIORITY.command : PRIORITY.none;
 }
 
-function needsOf({ fit: { cells }, horizontal }: Plan, index: number, slots: Slot[], priority: number): IndexNeeds {
+function needsOf(
+  { fit: { cells }, horizontal }: Plan,
+  index: number,
+  slots: Slot[],
+  priority: number,
+): Omit<IndexNeeds, 'isFirstKept'> {
   const entries = slots.flatMap(({ entry, struck }) => [entry, struck].filter((one) => one !== undefined));
   const folded = foldedPx({ index, term: most(entries.map(({ term }) => term)) }, cells);
   const shared = slots.some(({ struck }) => struck) ? most(entries.map((entry) => sharedPx(entry, cells))) : 0;
@@ -62,6 +71,7 @@ function needsOf({ fit: { cells }, horizontal }: Plan, index: number, slots: Slo
     sharedPx: shared,
     mergeKey: slots.map(mergeKeyOf).join(),
     isCompacted: entries.length === 0,
+    changesMembers: slots.some(({ entry }) => entry?.kind === 'configuration' && entry.text !== ''),
   };
 }
 
@@ -70,6 +80,7 @@ const hasLostCommit = ({ cell }: Slot): boolean => (cell.overwritten?.was ?? 'un
 
 /** Equal for cells that can be drawn as one. */
 function mergeKeyOf({ cell, struck, isHighlighted, isUnderNote }: Slot): string {
-  const own = cell.kind === 'entry' ? [cell.entry.term, cell.committed, cell.known, !cell.conflict] : cell.kind;
+  const own =
+    cell.kind === 'entry' ? [cell.entry.term, cell.committed, cell.known, !cell.conflict, cell.isKept] : cell.kind;
   return `${own} ${struck?.term} ${cell.overwritten?.was} ${isHighlighted} ${isUnderNote}`;
 }

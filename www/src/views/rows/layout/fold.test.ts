@@ -11,6 +11,8 @@ const logOf = (count: number, changes: Record<number, Partial<IndexNeeds>> = {})
     sharedPx: 0,
     mergeKey: 'term 1',
     isCompacted: false,
+    changesMembers: false,
+    isFirstKept: false,
     ...changes[i + 1],
   }));
 
@@ -20,7 +22,7 @@ const fold = (indexes: IndexNeeds[], roomPx: number, rest: Partial<FoldInput> = 
     roomPx,
     x: 100,
     logEnds: [],
-    snapshotEnds: [],
+    snapshots: [],
     unplannedEnd: 0,
     rangePx: () => 30,
     logEndPx: () => 40,
@@ -42,6 +44,24 @@ test.for<[string, IndexNeeds[], number, string]>([
   ['a short log shows every term before one command', unmergeable(logOf(5)), 100, '(1) (2) (3) (4) (5)'],
   ['terms are omitted to keep a highlighted command', unmergeable(logOf(6, { 6: highlighted })), 110, '[1-4] (5) 6'],
   ['a long log merges as soon as it can', logOf(15), 780, '(1-3) 4 5 6 7 8 9 10 11 12 13 14 15'],
+  [
+    'a change of members outlasts wider commands',
+    logOf(3, { 1: { changesMembers: true, wholePx: 50 } }),
+    130,
+    '1 (2) 3',
+  ],
+  [
+    'a change of members gives way to a highlight',
+    logOf(2, { 1: { changesMembers: true, wholePx: 50 }, 2: highlighted }),
+    100,
+    '(1) 2',
+  ],
+  [
+    'the first kept entry is never omitted',
+    unmergeable(logOf(6, { 2: { isFirstKept: true }, 6: highlighted })),
+    140,
+    '[1] (2) [3-5] 6',
+  ],
   ['indexes that were not read are omitted', logOf(9).slice(7), 500, '[1-7] 8 9'],
 ])('%s', ([, indexes, roomPx, expected]) => {
   const columns = fold(indexes, roomPx);
@@ -64,7 +84,7 @@ test.for<[string, IndexNeeds[], number, Partial<FoldInput>, number[]]>([
     'a snapshot folds, and keeps room for its title',
     logOf(3, { 1: compacted, 2: compacted }),
     500,
-    { snapshotEnds: [2], unplannedEnd: 2 },
+    { snapshots: [{ last: 2, px: 62 }], unplannedEnd: 2 },
     [62, 72],
   ],
 ])('%s', ([, indexes, roomPx, rest, widths]) => {

@@ -1,6 +1,7 @@
 // Fits the columns of the logs into their room. It is pure arithmetic: columns.ts supplies the priorities and widths.
 //
-// Indexes give way in the order of their priority, and among equals the oldest goes first. Until the columns fit:
+// Indexes give way in the order of their priority, and among equals the oldest goes first. A change of members waits for every
+// wider column that nothing asks for. Until the columns fit:
 //
 // 1. One more index is folded, so that it shows only its term.
 // 2. Folded neighbours that look the same in every row are merged into one column.
@@ -44,6 +45,9 @@ export interface IndexNeeds {
   mergeKey: string;
   /** No log has an entry here any more. */
   isCompacted: boolean;
+  changesMembers: boolean;
+  /** Some server keeps the entries of its snapshot from here on. It is never omitted, since that snapshot's box ends at it. */
+  isFirstKept: boolean;
 }
 
 export interface FoldInput {
@@ -51,9 +55,10 @@ export interface FoldInput {
   indexes: IndexNeeds[];
   x: number;
   roomPx: number;
-  /** The last index of each log, and of each snapshot. */
+  /** The last index of each log. */
   logEnds: number[];
-  snapshotEnds: number[];
+  /** The last index in each snapshot's box, and the width that the box keeps for its title. */
+  snapshots: { last: number; px: number }[];
   /** Compacted indexes up to this one always fold, because the plan never saw their entries. */
   unplannedEnd: number;
   /** The width that the heading of several indexes needs. */
@@ -79,14 +84,12 @@ const MERGE = { never: Infinity, triples: 3, pairs: 2 };
 const RESERVED = { columns: 3, px: 20 };
 /** What a merged column needs for its "…". */
 const ELLIPSIS_PX = 16;
-/** The shortest snapshot keeps this width for its title. */
-const MIN_SNAPSHOT_PX = 62;
 /** The most that a whole column gains from the room that folding has freed. */
 const MAX_GAIN_PX = 12;
 
 export function foldColumns(given: FoldInput): Column[] {
   const input = { ...given, indexes: withLimitedWidths(given) };
-  const queue = input.indexes.toSorted((a, b) => a.priority - b.priority || a.index - b.index);
+  const queue = queueOf(input.indexes);
   const ranks = new Map(queue.map(({ index }, rank) => [index, rank]));
   let spans: Span[] = [];
   for (const folding of foldingsOf(queue)) {
@@ -102,6 +105,20 @@ export const widthOf = (columns: Span[]): number => sum(columns.map(({ px }) => 
 function withLimitedWidths({ indexes, roomPx }: FoldInput): IndexNeeds[] {
   const maxPx = Math.max(roomPx / 2, roomPx - RESERVED.px * Math.min(RESERVED.columns, indexes.length - 1));
   return indexes.map((needs) => ({ ...needs, wholePx: Math.min(needs.wholePx, maxPx) }));
+}
+
+/** The indexes in the order in which they give way. */
+function queueOf(indexes: IndexNeeds[]): IndexNeeds[] {
+  const queue = indexes.toSorted((a, b) => a.priority - b.priority || a.index - b.index);
+  for (const change of queue.filter(({ changesMembers }) => changesMembers)) {
+    const lastWider = queue.findLastIndex(
+      ({ priority, wholePx, changesMembers }) =>
+        !changesMembers && priority < PRIORITY.named && wholePx > change.wholePx,
+    );
+    const own = queue.indexOf(change);
+    if (own < lastWider) queue.splice(lastWider, 0, ...queue.splice(own, 1));
+  }
+  return queue;
 }
 
 /** The attempts, from the one that shows most to the one that shows least. */
@@ -122,7 +139,9 @@ function* foldingsOf(queue: IndexNeeds[]): Generator<Folding> {
 /** The columns of one attempt. They cover every index from 1 to the last. */
 function arrange(input: FoldInput, ranks: Map<number, number>, { folded, omitted, minMerged }: Folding): Span[] {
   const rankOf = (index: number) => ranks.get(index) ?? 0;
-  const kept = new Map(input.indexes.flatMap((one) => (rankOf(one.index) < omitted ? [] : [[one.index, one]])));
+  const kept = new Map(
+    input.indexes.flatMap((one) => (rankOf(one.index) < omitted && !one.isFirstKept ? [] : [[one.index, one]])),
+  );
   const spans: Span[] = [];
   const nextIndex = () => (spans.at(-1)?.last ?? 0) + 1;
   const omitThrough = (last: number) => {
@@ -150,10 +169,11 @@ function omittedSpan({ logEnds, rangePx, logEndPx }: FoldInput, first: number, l
   return { first, last, kind: 'omitted', px };
 }
 
-function withRoomForSnapshot(spans: Span[], { snapshotEnds }: FoldInput): Span[] {
-  if (snapshotEnds.length === 0) return spans;
-  const covered = spans.filter(({ first }) => first <= Math.min(...snapshotEnds));
-  const missingPx = Math.max(0, MIN_SNAPSHOT_PX - widthOf(covered));
+function withRoomForSnapshot(spans: Span[], { snapshots }: FoldInput): Span[] {
+  const missingPx = most([
+    0,
+    ...snapshots.map(({ last, px }) => px - widthOf(spans.filter(({ first }) => first <= last))),
+  ]);
   return spans.map((span, i) => (i === 0 ? { ...span, px: span.px + missingPx } : span));
 }
 

@@ -7,6 +7,7 @@ import { NOTES_GAP_PX, RIGHT_MARGIN_PX } from './horizontal.js';
 import { oneLineLabelPx } from './labels.js';
 import { flowNotes, MAX_NOTE_LINES, rowNotes, widthOfNotes } from './notes.js';
 import type { Plan } from './plan.js';
+import { KEPT_PX } from './vertical.js';
 import { LINE_PX } from './view.js';
 
 export interface NoteLine {
@@ -54,7 +55,11 @@ function placeStacked(plan: Plan, server: ServerFacts, notes: Note[]): NoteLine[
   const besideLabelPx = right - horizontal.logX - oneLineLabelPx(server, labels, view);
   const belowLog = {
     x: horizontal.logX,
-    y: vertical.logY + (vertical.cellPx + fit.noteLines * LINE_PX) / 2 + STACKED_GAP_PX.notes,
+    y:
+      vertical.logY +
+      (vertical.cellPx + fit.noteLines * LINE_PX) / 2 +
+      STACKED_GAP_PX.notes +
+      KEPT_PX[plan.content.kept],
     px: right - horizontal.logX,
     maxLines: fit.noteLines,
   };
