@@ -51,6 +51,8 @@ function act(run: Cluster, word: string, ids: number[]): void {
   else if (word === 'force') run.act({ type: 'force', servers: ids });
   else if (word === 'heal') run.act({ type: 'heal' });
   else if (word === 'snapshot') for (const id of ids) run.act({ type: 'snapshot', server: id });
+  else if (word === 'keep') run.snapshot(server, { keep: other });
+  else if (word === 'restoreTime') run.setRestoreLatency(server, other);
   else if (word === 'remove') run.act({ type: 'changeMembership', remove: server });
   else if (word === 'learner') run.act({ type: 'changeMembership', addLearner: server });
   else if (word === 'jump') run.act({ type: 'jumpClock', server, ms: other });

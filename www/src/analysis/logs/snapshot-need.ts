@@ -1,5 +1,6 @@
 // Whether a follower needs a snapshot, and which compaction is the reason.
 
+import { isRestoring } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import { stateAt } from '../events/step-events.js';
 import type { EventView, FrameServer } from '../index.js';
@@ -10,6 +11,10 @@ const MAX_EVENTS = 1_000;
 /** Whether a leader can no longer send the entry after a follower's last. */
 export const needsSnapshot = (follower: Pick<FrameServer, 'lastIndex'>, leader: FrameServer): boolean =>
   follower.lastIndex + 1 < leader.firstRetainedIndex;
+
+/** Whether the leader of a server that is restoring a snapshot can no longer send the entry after that snapshot. */
+export const needsAnotherSnapshot = (server: FrameServer, leader: FrameServer): boolean =>
+  isRestoring(server) && server.leader === leader.id && needsSnapshot({ lastIndex: server.lastIncludedIndex }, leader);
 
 /**
  * The compaction that made the last snapshot transfer in a chain of causes necessary. It causes no message, so the engine's chain

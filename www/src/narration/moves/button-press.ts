@@ -6,13 +6,14 @@ import type { Run } from '../../engine/run.js';
 import type { UserMove } from '../../moves/user-move.js';
 import { z } from '../phrases/chinese.js';
 import { capitalise } from '../phrases/counts.js';
-import { describeCompaction, describeState } from './cluster.js';
+import { describeState } from './cluster.js';
 import { describeStepDown } from './elections.js';
 import { describeUnreached } from './links.js';
 import { type Narration, narrate } from './narrate.js';
 import { describeAnswer, describeRefusal, isFailedOrStale, requestsOf } from './requests.js';
 import { type Sentence, say } from './sentences.js';
 import type { Controls, Names, News, Request, Situation } from './situation.js';
+import { describeCompaction } from './snapshots.js';
 import { describeOutlook, describeUnconfirmedWrites, hasTakenEffect, isOverwritten } from './writes.js';
 
 const en = {

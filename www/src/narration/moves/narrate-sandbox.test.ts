@@ -186,7 +186,7 @@ test('the first stage of a change is named at once', async () => {
     /^Joint consensus has begun\./,
   );
   expect(move(await after(crash(4), WRITE), { type: 'snapshot', server: 2 })(0)).toContain(
-    'S4 lacks some of those entries, so S2 can only send the snapshot.',
+    'S4 lacks entries that are no longer in the log, so S2 can only send the snapshot.',
   );
 });
 

@@ -181,6 +181,12 @@ export const en = {
   compacting: 'The snapshot is being written.',
   compacted: (servers: string, count: number) =>
     `${capitalise(servers, count)} ${count === 1 ? 'replaces the applied part of its log' : 'replace the applied part of their logs'} with a snapshot.`,
+  keeping: (servers: string, count: number, kept: readonly [first: number, last: number] | undefined) =>
+    `${capitalise(servers, count)} ${count === 1 ? 'takes a snapshot, but keeps' : 'take snapshots, but keep'} ${!kept ? 'their last entries' : kept[0] === kept[1] ? `entry ${kept[0]}` : `entries ${kept[0]} to ${kept[1]}`}.`,
+  restoring: (servers: string, count: number) =>
+    `${capitalise(servers, count)} ${count === 1 ? 'is' : 'are'} still restoring a snapshot.`,
+  needsAnotherSnapshot: (server: string, leader: string, index: number) =>
+    `${server} needs entry ${index} next, which ${leader} has discarded, so another snapshot must follow.`,
   notCompacted: 'No log has become shorter.',
 
   notMember: (server: string) => `${server} is not in the cluster.`,
@@ -386,6 +392,11 @@ export const zh: typeof en = {
   needsWrite: (leader) => z`要再写入一次，${leader} 才能连同之前的日志一起提交。`,
   compacting: '正在写入快照。',
   compacted: (servers) => z`${servers} 用快照替换了已应用的那段日志。`,
+  keeping: (servers, _, kept) =>
+    z`${servers} 生成快照，但保留${!kept ? '最后几个条目' : kept[0] === kept[1] ? `条目 ${kept[0]}` : `条目 ${kept[0]}–${kept[1]}`}。`,
+  restoring: (servers) => z`${servers} 还在从快照恢复。`,
+  needsAnotherSnapshot: (server, leader, index) =>
+    z`${server} 接下来需要条目 ${index}，但 ${leader} 已将其丢弃，只能再发一个快照。`,
   notCompacted: '没有日志被压缩。',
 
   notMember: (server) => z`${server} 不在集群中。`,

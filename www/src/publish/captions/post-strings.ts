@@ -265,6 +265,9 @@ const en = {
   },
   compact: (servers: string, count: number, index: number | undefined) =>
     `${capitalise(servers, count)} ${by(count, 'compacts its log', 'compact their logs')}: a snapshot replaces ${index === undefined ? 'the applied entries' : index === 1 ? 'entry 1' : `the entries up to ${index}`}.`,
+  startsRestore: (server: string, index: number) =>
+    `${server} starts to restore the snapshot, which covers the log up to entry ${index}.`,
+  endsRestore: (server: string, index: number) => `${server} has restored the snapshot up to entry ${index}.`,
   installs: (server: string, index: number) =>
     `${server} installs the snapshot, which covers the log up to entry ${index}.`,
   sendsAgain: (leader: string, index: number) => `${leader} sends entry ${index} again, to the servers that lack it.`,
@@ -439,6 +442,8 @@ const zh: PostWords = {
   },
   compact: (servers, _, index) =>
     z`${servers} 压缩日志，用快照替换了${index === undefined ? '已应用的条目' : index === 1 ? '条目 1' : `条目 1–${index}`}。`,
+  startsRestore: (server, index) => z`${server} 开始从截至条目 ${index} 的快照恢复。`,
+  endsRestore: (server, index) => z`${server} 从快照恢复完毕，状态推进到条目 ${index}。`,
   installs: (server, index) => z`${server} 安装快照，状态直接推进到条目 ${index}。`,
   sendsAgain: (leader, index) => z`${leader} 把条目 ${index} 重发给缺少它的节点。`,
   commits: (leader, index) => z`${leader} 收到了足够的确认，提交条目 ${index}。`,

@@ -6,7 +6,7 @@ import { Connectivity, compareLogs, isCandidate, isUp, quorumRulesOf } from '../
 import { LinkHistory } from '../../analysis/reach/link-history.js';
 import { lossChanges } from '../../analysis/reach/total-loss.js';
 import { qualityOf, usualQuality } from '../../analysis/ring-facts.js';
-import { ROLE, STATUS } from '../../engine/frame.js';
+import { isRestoring, ROLE, STATUS } from '../../engine/frame.js';
 import { percent } from '../../engine/wording/notation.js';
 import { findObstacle } from '../../narration/moves/cluster.js';
 import { describeUnreached } from '../../narration/moves/links.js';
@@ -133,7 +133,7 @@ function describeLeadership(draft: CaptionDraft, now: Situation, lagged: readonl
     now.isSafe &&
     tally.have === tally.total &&
     members.some(({ id }) => lagged.includes(id)) &&
-    members.every((one) => compareLogs(one, leader) === 0);
+    members.every((one) => compareLogs(one, leader) === 0 && !isRestoring(one));
   return [
     haveConverged ? words.leadsEqualLogs(leads, tally) : words.leadsAndReaches(leads, tally),
     ...draft.describe(['rival']),
@@ -174,7 +174,7 @@ function describeProblems(draft: CaptionDraft, now: Situation, servers: readonly
       a.id < b.id && now.network.linkFault(a.id, b.id) === 'cut' ? `${now.name(a)} ↔ ${now.name(b)}` : [],
     ),
   );
-  const behind = reached.filter(({ lastIndex }) => !span.hasTraffic && lastIndex < leader.commitIndex);
+  const behind = reached.filter((one) => !span.hasTraffic && one.lastIndex < leader.commitIndex && !isRestoring(one));
   return [
     ...stopped,
     ...describeUnreached(
@@ -190,5 +190,6 @@ function describeProblems(draft: CaptionDraft, now: Situation, servers: readonly
     ),
     cuts.length > 0 && words.linksStillCut(cuts),
     describe(behind, words.lackEntries),
+    describe(reached.filter(isRestoring), now.words.restoring),
   ];
 }

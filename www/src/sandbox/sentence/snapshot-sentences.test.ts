@@ -1,0 +1,117 @@
+// What the Sandbox says about kept entries and slow restores: below the cluster, under Why? and step by step.
+
+import { expect, onTestFinished, test } from 'vitest';
+import { openCluster } from '../../../testing/open-cluster.js';
+import { play, runOf, storeWith } from '../../../testing/sandbox-store.js';
+import { NO_FACTS } from '../../analysis/ring-facts.js';
+import type { Action } from '../../engine.js';
+import { en as english } from '../../i18n/en/index.js';
+import { withPanelWords } from '../../i18n/index.js';
+import { zh as chinese } from '../../i18n/zh/index.js';
+import { lastChange } from '../../moves/next-change/changes.js';
+import { describeStep } from '../../narration/steps/describe-step.js';
+import { COMMANDS } from '../../store/commands/handlers.js';
+import type { Store } from '../../store/store.js';
+import { chainOf } from '../why/chain.js';
+import { findings, readScene } from '../why/stalls.js';
+import { tellMove } from './tell-move.js';
+
+const [en, zh] = await Promise.all([withPanelWords(english), withPanelWords(chinese)]);
+
+const write = (value: string): Action => ({ type: 'clientWrite', client: value, key: 'x', value, server: 1 });
+const snapshot = (keep: number): Action => ({ type: 'snapshot', server: 1, keep });
+
+/** Makes each move, and plays for a while after it. */
+function make(store: Store, ...actions: Action[]): void {
+  for (const action of actions) {
+    COMMANDS.act(store, action);
+    play(store, 80);
+  }
+}
+
+/** S1 leads. S3 is down, and lacks entries 2 and 3. */
+async function withS3Down(): Promise<Store> {
+  const run = await openCluster({ servers: 3, seed: 1, preset: 'paper' });
+  run.timeout(1);
+  run.advance(100);
+  const store = storeWith(run);
+  onTestFinished(() => store.dispose());
+  make(store, { type: 'crash', server: 3 }, write('1'), write('2'));
+  return store;
+}
+
+/** S3 restores the snapshot up to entry 3. */
+async function whileRestoring(): Promise<Store> {
+  const store = await withS3Down();
+  make(store, snapshot(1), { type: 'setRestoreLatency', server: 3, ms: 1_000 }, { type: 'restart', server: 3 });
+  play(store, 100);
+  return store;
+}
+
+const said = (store: Store, t = en): string | undefined => tellMove(runOf(store), t)?.result;
+const why = (store: Store, t = en): string =>
+  findings(readScene(runOf(store), NO_FACTS.links))
+    .map(t.finding)
+    .join(' ');
+
+test.for([
+  [2, 'S1 takes a snapshot, but keeps entries 2 to 3.'],
+  [
+    1,
+    'S1 takes a snapshot, but keeps entry 3. S3 lacks entries that are no longer in the log, so S1 can only send the snapshot.',
+  ],
+] as const)('with %i kept entries, a snapshot is promised only if S3 needs it', async ([keep, sentence]) => {
+  const store = await withS3Down();
+  make(store, snapshot(keep));
+  expect(said(store)).toBe(sentence);
+  make(store, { type: 'restart', server: 3 });
+  play(store, 200);
+  expect(runOf(store).lastEvents({ kinds: ['snapshotInstalled'] })).toHaveLength(2 - keep);
+});
+
+test('a server that is restoring has not caught up, and is the reason why a write waits', async () => {
+  const store = await whileRestoring();
+  expect([said(store), said(store, zh)]).toEqual(['S3 is still restoring a snapshot.', 'S3 还在从快照恢复。']);
+  make(store, { type: 'crash', server: 2 }, write('3'));
+  expect(why(store)).toContain('Waiting for S2 (crashed), S3 (restoring a snapshot).');
+  expect(why(store)).not.toContain('another snapshot');
+});
+
+test.for([
+  [1, true],
+  [2, false],
+] as const)('with %i kept entries, that another snapshot must follow is %s', async ([keep, isNeeded]) => {
+  const store = await whileRestoring();
+  make(store, write('3'), write('4'), snapshot(keep));
+  expect(said(store)?.includes('S3 needs entry 4 next, which S1 has discarded')).toBe(isNeeded);
+  expect(why(store).includes('S1 has already discarded entry 4')).toBe(isNeeded);
+  expect(why(store, zh).includes('S1 已丢弃条目 4')).toBe(isNeeded);
+  play(store, 1_000);
+  const run = runOf(store);
+  const [last] = run.lastEvents({ kinds: ['snapshotInstalled'] });
+  expect(last?.data).toMatchObject({ index: isNeeded ? 5 : 3 });
+  const { events, background } = chainOf(run, last?.id ?? 0, run.markers(), []);
+  const added = events.filter(({ id }) => background.has(id));
+  expect(added).toMatchObject([{ kind: 'logCompacted', data: { index: isNeeded ? 5 : 3 } }]);
+});
+
+test('the steps tell the start, the middle and the end of a restore, and Next change stops at its end', async () => {
+  const store = await whileRestoring();
+  play(store, 1_000);
+  const run = runOf(store);
+  const { step, events } = run.frame().header;
+  const sentences = Array.from({ length: step }, (_, i) => describeStep(run, i + 1, en, true));
+  expect([...new Set(sentences.filter((text) => /snapshot/.test(text)))]).toMatchInlineSnapshot(`
+    [
+      "S1 takes a snapshot up to entry 3, and keeps entry 3 for followers that are behind.",
+      "S3 now takes 1000 ms to restore a snapshot.",
+      "S3 rejects S1’s heartbeat: it needs entry 2, which S1 has compacted into a snapshot.",
+      "S1 has compacted entries that S3 has not confirmed, so it sends its snapshot.",
+      "S3 gets all of S1’s snapshot up to entry 3, and starts to restore it.",
+      "S3 answers S1, but is still restoring the snapshot up to entry 3.",
+      "S1 hears from S3, which has not acknowledged the snapshot yet.",
+      "S3 finishes restoring the snapshot up to entry 3.",
+    ]
+  `);
+  expect(lastChange(run, 0, events)?.kind).toBe('restored');
+});
