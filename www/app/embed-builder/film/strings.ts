@@ -2,7 +2,8 @@ import type { Language } from '../../../src/i18n/index.js';
 
 const en = {
   heading: 'Save as a GIF or video',
-  about: 'For places that run no scripts: Zhihu, WeChat, Medium, a README or slides.',
+  about:
+    'For places that accept neither scripts nor SVG, such as Zhihu, WeChat, Medium or slides. For a README, the animated SVG in the tab “PNG, SVG” is much smaller.',
   double: 'GIF at double resolution',
   progress: (format: string) => `Making the ${format}…`,
   cancel: 'Cancel',
@@ -16,7 +17,8 @@ const en = {
 
 const zh: typeof en = {
   heading: '导出 GIF 或视频',
-  about: '适用于不能运行脚本的场合：知乎、微信、Medium、README、幻灯片。',
+  about:
+    '适用于既不能运行脚本、也不支持 SVG 的场合，如知乎、微信、Medium、幻灯片。README 建议使用“PNG、SVG”中的 SVG 动画，文件小得多。',
   double: 'GIF 使用两倍分辨率',
   progress: (format) => `正在生成 ${format}…`,
   cancel: '取消',
