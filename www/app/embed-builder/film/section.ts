@@ -3,6 +3,7 @@
 import { html, nothing, render } from 'lit';
 import type { Language } from '../../../src/i18n/index.js';
 import { languageOfCaptions } from '../../../src/scenario/text-form/caption-language.js';
+import { isLoadFailure, loadModule } from '../../../src/store/failure.js';
 import { download } from '../../../src/util/download.js';
 import type { Figure } from '../../embed/figure.js';
 import { checkbox } from '../fields.js';
@@ -79,7 +80,7 @@ export class FilmSection {
     this.#draw();
     this.#button('cancel')?.focus();
     try {
-      const { exportFilm } = await import('./film-export.js');
+      const { exportFilm } = await loadModule(import('./film-export.js'));
       const scale = format === 'gif' && !this.#isDouble ? 1 : 2;
       // Many authors of Chinese texts use the English page. The page's language may also change during the export.
       const lang = language === 'zh' ? language : languageOfCaptions(figure.script ?? '');
@@ -109,5 +110,6 @@ function factsOf({ width, height, durationMs, blob: { size } }: Film): string {
 
 function failureText(error: unknown, format: FilmFormat, t: Strings): string {
   if (error instanceof FilmError) return error.reason === 'noCodec' ? t.noCodec(FILM_FORMATS[format]) : t.noStory;
+  if (isLoadFailure(error)) return t.notLoaded;
   return t.failed(error instanceof Error ? error.message : String(error));
 }

@@ -12,6 +12,7 @@ const en = {
   noVideo: 'This browser cannot encode video here: that needs WebCodecs and HTTPS. You can save a GIF.',
   noCodec: (format: string) => `This browser cannot encode this figure as ${format}. Choose another format.`,
   noStory: 'This run has nothing to play. Choose an end, or play it in the Sandbox first.',
+  notLoaded: 'This needs the network. Check your connection, and reload the page.',
   failed: (cause: string) => `The file could not be made: ${cause}`,
 };
 
@@ -27,6 +28,7 @@ const zh: typeof en = {
   noVideo: '当前浏览器无法编码视频（需要 WebCodecs 和 HTTPS），可以导出 GIF。',
   noCodec: (format) => `当前浏览器无法把这张交互图编码为 ${format}，请换一种格式。`,
   noStory: '这次运行没有可播放的内容。请设置终点，或先在沙盒中运行一段时间。',
+  notLoaded: '导出需要联网，请检查网络后刷新页面。',
   failed: (cause) => `导出失败：${cause}`,
 };
 
