@@ -16,6 +16,7 @@ import { attachDebugger, mappedRanges } from './debugger.js';
 const site = useSite();
 
 const POLICY = { 'Content-Security-Policy': "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'" };
+const WASM = { '.wasm': 'application/wasm' };
 const SNAPSHOT = `debug; servers A B C; show rows caption; start 2; elect A; crash C; write x = 1; snapshot A; > A compacts its log.
   restart C nowait; wait for InstallSnapshot; > A sends the snapshot.; wait 200ms; > C installs it.`;
 const ELECTION = 'debug; servers 3; show ring caption; controls none; start 1; elect S2; > S2 wins.';
@@ -35,7 +36,7 @@ async function open(url: string) {
 }
 
 async function openPost(texts: string[], before = '') {
-  const host = await startStaticHost(POLICY);
+  const host = await startStaticHost(POLICY, WASM);
   return { host, ...(await open(await bakePost(host, before + texts.map(fence).join('')))) };
 }
 
@@ -119,7 +120,7 @@ test.for([
   host.statuses[`blog/raft/${file}`] = status;
   await button(first).click();
   await first.locator('.notice.problem', { hasText: '--debug' }).waitFor();
-  await first.getByRole('button', { name: 'Next caption' }).click();
+  await first.getByRole('button', { name: 'Next', exact: true }).click();
   await first.locator('[part~=caption]').getByText('C installs it.').first().waitFor();
 });
 
@@ -141,7 +142,7 @@ async function openOwnPage({ folder, url }: StaticHost) {
 test("the guide's page draws its own cluster, and stops in Rust for the next call", {
   tags: ['quick', 'chromium'],
 }, async () => {
-  const { page, problems, first, named } = await openOwnPage(await startStaticHost(POLICY));
+  const { page, problems, first, named } = await openOwnPage(await startStaticHost(POLICY, WASM));
   const deliverAll = async () => {
     while (await page.evaluate('cluster.messages().length')) await named('Deliver').click();
   };

@@ -400,7 +400,7 @@ test('the preview can be debugged, and a figure with `debug` is offered as a fil
   const { figure, problems } = await open(
     String((await saved(button(page, 'Download without the line “debug”'))).bytes),
   );
-  await button(figure, 'Next caption').waitFor();
+  await figure.locator('[data-do=next]').waitFor();
   await expect.poll(() => button(figure, 'Debug this').count()).toBe(0);
   expect(problems).toEqual([]);
 });

@@ -27,7 +27,7 @@ test.for([
   ['A write reaches one follower', 'commitMajority S1, advanceCommit S1'],
   ['A failover', 'advanceCommit S1, advanceCommit S2, appendNew S1'],
   ['Two leaders', 'winElection S3, advanceCommit S3, truncate S1'],
-  ['Figure 8', 'commitMajority S1, appendCommand S5, commitOwnTerm S1, truncate S1'],
+  ['Figure 8', 'appendCommand S1, appendCommand S5, commitOwnTerm S1, truncate S1'],
   ['What a snapshot replaces', 'advanceCommit S1, compact S1, sendSnapshot S1, installSnapshot S3'],
   ['A learner', 'advanceCommit S1, appendNew S4, configuration S1'],
   ['A survivor cannot remove its peers', 'configuration S1, refuseRequest S1, none, advanceCommit S1'],

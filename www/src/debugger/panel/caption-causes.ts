@@ -53,7 +53,7 @@ const OUTCOMES: Record<string, Outcomes> = {
   preCandidate: [['preVote']],
   follower: [STEP_DOWN],
   vote: [['grantVote']],
-  write: [[...COMMIT, 'appendCommand', 'refuseRequest']],
+  write: [['advanceCommit', 'commitMajority', 'appendCommand', 'refuseRequest']],
   read: [['readIndex', 'readOwnTerm', 'refuseRequest']],
   replication: [['appendNew', 'installSnapshot']],
   commit: [['advanceCommit'], ['followCommit']],
@@ -81,6 +81,9 @@ const OUTCOMES: Record<string, Outcomes> = {
   '>InstallSnapshot': [['sendSnapshot']],
   '>TimeoutNow': [['transfer']],
 };
+
+/** What these lines wait for may have happened before them. */
+const STATES: ReadonlySet<string> = new Set(['leader', 'vote', 'replication', 'commit', 'apply']);
 
 /** The leader applies these for the server that a line names. */
 const FOR_ANOTHER_SERVER: ReadonlySet<RuleId> = new Set(['configuration', 'leaveCluster', 'refuseRequest', 'transfer']);
@@ -118,11 +121,17 @@ export function effectOf(
     if (found) return found;
   }
   const pointedOut = targetsOf(targets, 'server').map(({ id }) => id);
+  const named = causes.flatMap(([, , ...servers]) => servers);
   for (const { first, topic, servers } of lines.toReversed()) {
-    const since = effects.filter(({ explanation }) => explanation.step >= first);
+    const since = effects.filter(({ explanation }) => explanation.step >= first || STATES.has(topic));
     const there = since.filter(({ explanation }) => pointedOut.includes(explanation.server ?? 0));
     const found = ofTopic(there, topic, servers) ?? best(there, ANYTHING) ?? ofTopic(since, topic, servers);
-    if (found) return found;
+    if (!found) continue;
+    if (servers.length > 0 || there.includes(found)) return found;
+    // Several servers may do the same, as after `heal`. The text is about those that it names.
+    const alike = ({ explanation, applied }: Effect) =>
+      applied.rule === found.applied.rule && named.includes(explanation.server ?? 0);
+    return (Object.hasOwn(OUTCOMES, topic) && best(since.filter(alike), [[found.applied.rule]])) || found;
   }
   return undefined;
 }
