@@ -36,7 +36,7 @@ export function differenceOf(work: Work, versions: readonly Work[]): string {
   const fewest = counts.reduce((least, count) => Math.min(least, count), others.length);
   if (fewest === others.length) return '';
   const part = parts[counts.indexOf(fewest)] ?? '';
-  const words = part.split(/(?<=\s|\p{Script=Han})/u);
+  const words = part.split(/(?<=[\s,]|\p{Script=Han})/u);
   const alike = others.flatMap((one) => [...one]).filter((other) => other !== part);
   let shared = 0;
   while (shared < words.length && alike.some((other) => other.startsWith(words.slice(0, shared + 1).join(''))))
