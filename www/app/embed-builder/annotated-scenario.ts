@@ -5,15 +5,16 @@ import { encodeLink } from '../../src/engine/formats/link.js';
 import { can, type Run } from '../../src/engine/run.js';
 import { Cluster, type Scenario, type ScriptStep } from '../../src/engine.js';
 import { type Annotations, byPosition, type Caption } from '../../src/publish/captions/annotations.js';
-import { titled } from '../../src/sandbox/lab/author/draft.js';
-import { linkTo } from '../../src/sandbox/lab/author/dry-run.js';
-import { write } from '../../src/sandbox/lab/author/script-writer.js';
+import { write } from '../../src/publish/script/script-writer.js';
 import { displayOf, type StepCaption, withDisplay, withFigureLink } from '../../src/scenario/presentation/display.js';
+import type { Position } from '../../src/scenario/presentation/story.js';
 import { recordedError } from '../../src/scenario/recorded/reasons.js';
 import { RecordedRun } from '../../src/scenario/recorded/recorded-run.js';
 import { openSource, type Source } from '../../src/store/sources/source.js';
 import { captionMoments } from '../../src/store/story/story.js';
 import { shownRecording } from './run-link.js';
+
+const MAX_ID = 60;
 
 /**
  * A run as a scenario whose script repeats the user's actions, with the captions between them. Where no script can repeat the run,
@@ -69,6 +70,26 @@ async function openCluster(source: Source): Promise<Cluster> {
 }
 
 export async function annotatedScenario(run: Cluster, annotations: Annotations): Promise<AnnotatedScenario> {
+  const scripted = await scriptOf(run, annotations);
+  if (!scripted) return annotatedRecording(run, annotations);
+  const { scenario, added } = scripted;
+  return {
+    script: JSON.stringify(scenario),
+    link: await linkTo(scenario),
+    title: annotations.title.trim(),
+    addedCaptions: added.map(({ number }) => number),
+  };
+}
+
+/** A run as a scenario. */
+export interface Scripted {
+  scenario: Scenario;
+  /** The captions that are new lines: their numbers in the scenario, and their positions in the run. */
+  added: (Position & { number: number })[];
+}
+
+/** `null`: no script repeats the run. */
+export async function scriptOf(run: Cluster, annotations: Annotations): Promise<Scripted | null> {
   const { title, captions, until, isComplete } = annotations;
   const { branch, step: shown, headStep, timeMs: shownMs, nextTimeMs } = run.frame().header;
   // A script cannot end between two steps of the same time.
@@ -83,16 +104,18 @@ export async function annotatedScenario(run: Cluster, annotations: Annotations):
     }));
   // A scenario that has not begun is shown whole.
   const { scenario, endMs, divergenceMs } = await write({ saved: run.pack(), marks }, { cutsScript: Boolean(until) });
-  if (divergenceMs !== null || endsWithinInstant) return annotatedRecording(run, annotations);
+  if (divergenceMs !== null || endsWithinInstant) return null;
   // A run without actions lasts as long as it did in the Sandbox.
   if (scenario.script.length === 0 && endMs > 0) scenario.script = [{ atMs: endMs }];
-  const added = new Set<Words>(marks.map(({ caption }) => caption));
-  if (isComplete) scenario.script = withReplacedCaptions(scenario.script, captions, added);
-  const addedCaptions = scenario.script
+  const markOf = new Map<Words, Position>(marks.map((mark) => [mark.caption, mark]));
+  if (isComplete) scenario.script = withReplacedCaptions(scenario.script, captions, new Set(markOf.keys()));
+  const added = scenario.script
     .flatMap(({ caption }) => caption ?? [])
-    .flatMap((caption, at) => (added.has(caption) ? at + 1 : []));
-  const named = withTitle(scenario, title);
-  return { script: JSON.stringify(named), link: await linkTo(named), title: title.trim(), addedCaptions };
+    .flatMap((caption, at) => {
+      const mark = markOf.get(caption);
+      return mark ? { number: at + 1, step: mark.step, timeMs: mark.timeMs } : [];
+    });
+  return { scenario: withTitle(scenario, title), added };
 }
 
 /** The captions of the script move to their steps too. Moves the run. */
@@ -121,8 +144,25 @@ async function annotatedRecording(
   };
 }
 
-const withTitle = (scenario: Scenario, title: string): Scenario =>
-  title.trim() === '' ? scenario : titled(scenario, edited(scenario.title, title));
+/** An id that was made of the earlier title follows the new one. */
+export function withTitle(scenario: Scenario, text: string): Scenario {
+  if (text.trim() === '') return scenario;
+  const title = edited(scenario.title, text);
+  return { ...scenario, id: scenario.id === idOf(scenario.title) ? idOf(title) : scenario.id, title };
+}
+
+const idOf = ({ en }: Words): string =>
+  (en.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).join('-').slice(0, MAX_ID) || 'scenario';
+
+/** A link to the start of a scenario. */
+async function linkTo(scenario: Scenario): Promise<string> {
+  const cluster = await Cluster.fromScenario(scenario);
+  try {
+    return await cluster.link();
+  } finally {
+    cluster.dispose();
+  }
+}
 
 /** Replaces or removes each caption that is not among `added`. Its line stays, because later lines count their delay from it. */
 function withReplacedCaptions(script: ScriptStep[], captions: Caption[], added: Set<Words>): ScriptStep[] {

@@ -36,6 +36,7 @@ import { publish } from './published.js';
 import { KeptWork } from './recent/kept-work.js';
 import { RecentList } from './recent/list.js';
 import { type Item, recentWork } from './recent/store.js';
+import { SaveScenario } from './save-scenario.js';
 import { STRINGS, type Strings } from './strings.js';
 import { examplesIn } from './text/examples.js';
 import { TextBox } from './text/text-box.js';
@@ -50,6 +51,7 @@ const preview = new Preview(draw);
 const textBox = new TextBox(type, (line) => preview.follow(line));
 const picture = new PictureSection(preview, draw);
 const film = new FilmSection();
+const saveScenario = new SaveScenario(preview, draw);
 const fileBar = new FileBar({
   preview,
   address: () => addressOf(choices, firstExample()),
@@ -237,7 +239,7 @@ function draw(): void {
   render(
     html`
       <section class="form" aria-labelledby="heading">
-        ${form({ t, language, titles, variants, choices, preview, change: edit, openExample, runWarnings: runWarnings(t), editRun, textBox: box, recentNotes: recent.notes(language) })}
+        ${form({ t, language, titles, variants, choices, preview, change: edit, openExample, runWarnings: runWarnings(t), editRun, saveScenario, textBox: box, recentNotes: recent.notes(language) })}
         <div id="problems" class="problems" role="status">${preview.problems.map(({ severity, message }) => html`<p class=${severity}>${message}</p>`)}</div>
       </section>
       <section class="result" aria-label=${t.result} data-status=${preview.status}>

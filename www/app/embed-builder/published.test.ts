@@ -21,6 +21,7 @@ import { addressOf, type BuiltFigure, type Choices, choicesFor, figureOf, withCa
 import { addressIn, sourceTags } from './html-file/format.js';
 import { publish } from './published.js';
 import { recordingOf } from './recording.js';
+import { scenarioFile } from './scenario-file.js';
 import { FORMATS, snippet } from './snippets.js';
 
 const HOME = new URL('https://example.org/raft/');
@@ -172,7 +173,7 @@ async function checkPublished(name: string, choices: Choices, expected: string[]
   for (const one of [built, figure, await build(at(address))]) expect(await playedBy(one), name).toEqual(expected);
 }
 
-/** Everything that the Embed page hands out: each kind of code, and the figure and the address in an HTML file. */
+/** Everything that the Embed page hands out: each kind of code, the figure and the address in an HTML file, and a run's scenario. */
 async function publishedTexts(choices: Choices): Promise<string[]> {
   const { figure, address } = await publish(choices, await build(choices), '');
   const embedding = {
@@ -185,7 +186,8 @@ async function publishedTexts(choices: Choices): Promise<string[]> {
     recorded: await recordingOf(figure),
     height: 400,
   };
-  return [address, JSON.stringify(figure), ...FORMATS.map((format) => snippet(format, embedding))];
+  const scenario = choices.source === 'run' ? (await scenarioFile(address)).text : '';
+  return [address, scenario, JSON.stringify(figure), ...FORMATS.map((format) => snippet(format, embedding))];
 }
 
 async function checkSandboxExports({ store, menu }: User): Promise<void> {
@@ -194,7 +196,7 @@ async function checkSandboxExports({ store, menu }: User): Promise<void> {
   expect(await decode(await sandboxLink(run, store, HOME))).toEqual(listed);
   expect(await decode(run.save())).toEqual(listed);
   const shown = menu.find(({ current }) => current)?.values;
-  expect(await decode(embedHtml(await embeddedLink(run), 'full', HOME))).toEqual(shown);
+  expect(await decode(embedHtml(await embeddedLink(run), HOME))).toEqual(shown);
 
   using copy = await Cluster.load(run.pack());
   expect(copy.traceHash()).toBe(run.traceHash());

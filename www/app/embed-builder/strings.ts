@@ -41,6 +41,10 @@ const en = {
     'The run has changed, so the highlighted captions no longer fit. Place each at the step that the preview shows, or remove it.',
   editRun: 'Edit this run',
   aboutEditRun: 'It opens in the Sandbox. Post it again, and your edits stay.',
+  saveScenario: 'Save as scenario',
+  aboutSaveScenario: 'Save this run, its title and its captions as a JSON scenario',
+  savedRecording:
+    'No script plays exactly this run with these captions, so the file is the run’s recording. It does not have the captions of this page.',
   allow: 'Let readers play',
   allowed: { crash: 'Crash', write: 'Write', read: 'Read', partition: 'Partition', snapshot: 'Snapshot' },
   allowRefusal: {
@@ -165,6 +169,9 @@ const zh: Strings = {
   aboutUnplaced: '运行已改变，下方标出的说明对不上了。可以把它们放入预览所在的这一步，或者移除。',
   editRun: '编辑这次运行',
   aboutEditRun: '在沙盒中修改后再放进文章，标题和说明都会保留。',
+  saveScenario: '保存为场景',
+  aboutSaveScenario: '把这次运行连同标题和说明保存为 JSON 场景',
+  savedRecording: '脚本无法精确重现这次运行及其说明，因此保存的是运行的录制文件，其中不含本页的说明。',
   allow: '允许读者操作',
   allowed: { crash: '宕机', write: '写入', read: '读取', partition: '网络分区', snapshot: '快照' },
   allowRefusal: {

@@ -4,7 +4,7 @@
 const PARTS = {
   manual: /^docs\//,
   debugger: /^raft_debug/,
-  editor: /^assets\/(editor-entry|editor-theme|code-editor|text-editor|codemirror)-/,
+  editor: /^assets\/(editor-theme|code-editor|text-editor|codemirror)-/,
   pictures: /^assets\/(picture-renderer|packer|meta-tags)-/,
   film: /^assets\/film-/,
 };

@@ -2,6 +2,9 @@
 
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { Language } from '../../src/i18n/index.js';
+import { isLoadFailure, loadModule } from '../../src/store/failure.js';
+import type { StoredRun } from '../../src/store/session/session.js';
+import { download } from '../../src/util/download.js';
 import { WorkList } from '../work-list.js';
 import css from './dialog.css?inline';
 import type { OpenFailure, SandboxRuns } from './sandbox-runs.js';
@@ -23,6 +26,7 @@ class RecentRunsDialog {
   readonly #dialog = document.createElement('dialog');
   /** `null` until storage has answered. */
   #summaries: Summary[] | null = null;
+  #drafts = new Map<string, StoredRun>();
   #failure: OpenFailure | null = null;
   /** What the user has asked to delete, and has yet to confirm. */
   #toDelete: Summary | 'all' | null = null;
@@ -58,7 +62,9 @@ class RecentRunsDialog {
 
   async #refresh(): Promise<void> {
     try {
-      this.#summaries = await this.#runs.list();
+      const summaries = await this.#runs.list();
+      this.#drafts = await this.#runs.drafts();
+      this.#summaries = summaries;
     } catch {
       this.#failure = 'unavailable';
     }
@@ -75,6 +81,17 @@ class RecentRunsDialog {
     if (this.#failure === null) this.#dialog.close();
     else if (this.#failure === 'gone') await this.#refresh();
     else this.#draw();
+  }
+
+  async #saveDraft(run: StoredRun): Promise<void> {
+    try {
+      const { name, text } = await (await loadModule(import('./draft-file.js'))).draftFile(run);
+      download(new Blob([text], { type: 'application/json' }), name);
+      this.#failure = null;
+    } catch (error) {
+      this.#failure = isLoadFailure(error) ? 'notLoaded' : 'damaged';
+    }
+    this.#draw();
   }
 
   async #delete(what: Summary | 'all'): Promise<void> {
@@ -114,9 +131,11 @@ class RecentRunsDialog {
     const { key } = summary;
     const [name, ...details] = describeRun(summary, this.#language);
     const isShown = key === this.#runs.shownKey;
+    const draft = this.#drafts.get(key);
     return html`<button type="button" class="ghost" aria-current=${isShown || nothing} aria-busy=${key === this.#opening} @click=${() => this.#open(key)}>
       <span><b>${name}</b> · <span>${details.join(' · ')}</span></span>${isShown ? html`<small aria-hidden="true">${this.#t.shown}</small>` : nothing}
-    </button>`;
+    </button>
+    ${draft ? html`<p><button type="button" class="small" @click=${() => this.#saveDraft(draft)}>${this.#t.saveDraft}</button></p>` : nothing}`;
   }
 
   #footer(canClear: boolean): TemplateResult {

@@ -1,3 +1,4 @@
+import type { StoredDraft, StoredRun } from '../../src/store/session/session.js';
 import { ID_PATTERN, randomId } from '../../src/util/random-id.js';
 
 /** What ties a run to its record and to its post. It is stored with the run, in the session and in the record. */
@@ -10,7 +11,7 @@ export interface Entry {
   replaces?: string[];
   /** In a session: the record has been written. If it is missing all the same, it has been deleted on purpose. */
   isSaved?: boolean;
-  /** The Author tab's draft and text as JSON, as they were last edited in this run. */
+  /** A `StoredDraft` as JSON. Only an earlier release has made one. */
   draft?: string | undefined;
 }
 
@@ -34,6 +35,10 @@ export const firstKey = (key: string): string => String(key).replace(/#.*/, '');
 export const nextKey = (key?: string): string => (key ? `${firstKey(key)}#${randomId()}` : randomId());
 
 /** The value of `Entry.draft`. */
-export function draftOf({ draft, text }: { draft?: unknown; text?: unknown }): string | undefined {
+export function draftOf({ draft, text }: StoredDraft): string | undefined {
   return draft || typeof text === 'string' ? JSON.stringify({ draft: draft ?? null, text: text ?? null }) : undefined;
 }
+
+/** Whether an earlier release stored a draft with the run, or captions and assertions for one. */
+export const hasDraft = ({ recent, marks }: StoredRun): boolean =>
+  readEntry(recent).draft !== undefined || Boolean(marks?.length);

@@ -82,6 +82,17 @@ export class RunDatabase {
     return this.#request('readonly', (stores) => stores.objectStore('runs').get(key));
   }
 
+  /** The runs that pass a test, by their keys. It reads them one by one, because each may be large. */
+  async filter(test: (run: StoredRun) => boolean): Promise<Map<string, StoredRun>> {
+    const found = new Map<string, StoredRun>();
+    for (const { key } of await this.list()) {
+      // A run that cannot be read is reported when it is opened.
+      const run = await this.get(key).catch(() => undefined);
+      if (run && test(run)) found.set(key, run);
+    }
+    return found;
+  }
+
   async delete(key: string): Promise<void> {
     this.#unwritten.delete(key);
     await this.#request('readwrite', (stores) => remove(stores, key));

@@ -6,12 +6,12 @@ import { displayOf } from '../../src/scenario/presentation/display.js';
 import { UndoStack } from '../../src/store/runs/undo-stack.js';
 import type { Offer, RecentRuns } from '../../src/store/session/recent-runs.js';
 import { SaveScheduler } from '../../src/store/session/save-scheduler.js';
-import type { StoredSession } from '../../src/store/session/session.js';
+import type { StoredRun, StoredSession } from '../../src/store/session/session.js';
 import type { Source } from '../../src/store/sources/source.js';
 import type { Store } from '../../src/store/store.js';
 import type { StackedRun } from '../../src/store/ui-state.js';
 import { randomId } from '../../src/util/random-id.js';
-import { draftOf, type Entry, nextKey, readEntry } from './entry.js';
+import { type Entry, hasDraft, nextKey, readEntry } from './entry.js';
 import { importSessionsOnce, recordsOf } from './import-sessions.js';
 import { sharedUndo } from './recording.js';
 import { RunDatabase, type RunRecord } from './run-database.js';
@@ -63,8 +63,6 @@ export class SandboxRuns implements RecentRuns {
   #hasStarted = false;
   /** The page's first run is new, is still shown, and has not been acted in. */
   #mayOffer = false;
-  /** The author's draft when it was last looked at. */
-  #draft: { draft: unknown; text: unknown } = { draft: null, text: null };
 
   constructor(store: Store, page: Page) {
     this.#store = store;
@@ -99,14 +97,15 @@ export class SandboxRuns implements RecentRuns {
     return this.#database.list();
   }
 
-  /** Shows the run of a record, with its draft. Resolves to the reason if that fails. */
+  /** The records that have a draft, by their keys. */
+  drafts(): Promise<Map<string, StoredRun>> {
+    return this.#database.filter(hasDraft);
+  }
+
+  /** Shows the run of a record. Resolves to the reason if that fails. */
   async open(key: string): Promise<OpenFailure | null> {
-    const store = this.#store;
-    const { stack } = store.liveStore;
     try {
-      if (!(await stack.returnTo(async () => this.#findOpen(key) ?? this.#load(key))) || !store.run) return null;
-      const { draft } = this.#track(store.run).entry;
-      if (draft) await stack.sessions?.replaceDraft(draft);
+      await this.#store.liveStore.stack.returnTo(async () => this.#findOpen(key) ?? this.#load(key));
       return null;
     } catch (error) {
       return error instanceof OpenError ? error.failure : 'notLoaded';
@@ -161,7 +160,6 @@ export class SandboxRuns implements RecentRuns {
     this.#withdrawOffer();
     if (this.#hasStarted) return;
     this.#hasStarted = true;
-    this.onDraftRestored();
     // Whoever opens a scenario or a link has come for that one.
     const { scenario, src } = this.#store.loader.source;
     this.#mayOffer = isNew && scenario === undefined && src === undefined;
@@ -176,11 +174,6 @@ export class SandboxRuns implements RecentRuns {
 
   onReturn(origin?: Source): void {
     this.#page.nameRun(origin);
-  }
-
-  onDraftRestored(): void {
-    const { draft, text } = this.#store.liveStore.author;
-    this.#draft = { draft, text };
   }
 
   onChange(): void {
@@ -239,29 +232,21 @@ export class SandboxRuns implements RecentRuns {
   /** Everything that the user can change in a run, apart from its position. `undefined` if it has no working engine. */
   #workIn(run: Run): string | undefined {
     if (!run.abilities.has('cluster')) return undefined;
-    const { branches, author } = this.#store.liveStore;
+    const { branches } = this.#store.liveStore;
     try {
-      return JSON.stringify([run.branches().map(({ actions }) => actions), branches.notes(run), author.marksOf(run)]);
+      return JSON.stringify([run.branches().map(({ actions }) => actions), branches.notes(run)]);
     } catch {
       return undefined;
     }
   }
 
-  /** Looks for new work in the run that is shown, and in the draft. */
+  /** Looks for new work in the run that is shown. */
   #noticeWork(): void {
-    const { run, state, liveStore } = this.#store;
+    const { run } = this.#store;
     if (!run) return;
     const tracked = this.#track(run);
     const work = this.#workIn(run);
     if (work !== undefined && work !== tracked.work) this.#markDirty(Object.assign(tracked, { work }));
-    const { draft, text } = liveStore.author;
-    if (draft === this.#draft.draft && text === this.#draft.text) return;
-    this.#draft = { draft, text };
-    // A preview only shows the draft, which belongs to the run that it was made in.
-    const below = state.stack.at(-1);
-    const owner = this.#track(below?.replacedBy === 'preview' ? below.run : run);
-    owner.entry = { ...owner.entry, draft: draftOf(this.#draft) };
-    this.#markDirty(owner);
   }
 
   #markDirty(tracked: Tracked): void {

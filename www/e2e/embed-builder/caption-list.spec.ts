@@ -112,3 +112,18 @@ test('when the run of a stored post gets another ending, only its typed caption 
   await expect.poll(() => page.getByRole('group', { name: 'Captions that no longer fit' }).count()).toBe(0);
   expect(problems).toEqual([]);
 });
+
+test('Save as scenario gives a file with the title and the captions, which a figure plays', {
+  tags: 'quick',
+}, async () => {
+  const { page, problems } = await site.visit(post.address, STILL);
+  await settled(page);
+  const { bytes } = await saved(button(page, 'Save as scenario'));
+  expect(JSON.parse(String(bytes))).toMatchObject({ title: { en: post.title } });
+  const played = await figure(page).evaluate(async (node: RaftPlayground, text) => {
+    await node.load(text);
+    return node.moments.map((moment) => moment.text);
+  }, String(bytes));
+  expect(played).toEqual(TEXTS);
+  expect(problems).toEqual([]);
+});

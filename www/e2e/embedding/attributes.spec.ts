@@ -73,7 +73,7 @@ test.each([
 test('an unknown value is explained in Chinese, and reaches the document but not the window', async () => {
   const page = await post(element('servers="3" controls="0"'), { lang: 'zh-Hant-TW' });
   await expect.poll(() => page.getByRole('alert').textContent()).toContain('controls 不能是 "0"');
-  await expect.poll(() => heard(page)).toEqual(['controls cannot be "0" (it takes none, mini, full)']);
+  await expect.poll(() => heard(page)).toEqual(['controls cannot be "0" (it takes none, full)']);
 });
 
 test.each([

@@ -167,7 +167,7 @@ test('one visit stores the lessons and the engine, and the rest is stored when a
   const { page, problems } = await install(host);
   expect(
     host.requests.filter((path) =>
-      /\.map$|raft_debug|^docs\/|editor-entry|code-editor|codemirror|film-|meta-tags-/.test(path),
+      /\.map$|raft_debug|^docs\/|code-editor|codemirror|film-|meta-tags-/.test(path),
     ),
   ).toEqual([]);
   host.isUp = false;

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { fixture, releasesWith, rows } from '../../testing/examples.js';
-import { openPanel, position, ready } from '../support/element.js';
+import { position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { saved } from '../support/saving.js';
 import { shownMoments, shownRun } from './released-shown.js';
@@ -125,19 +125,47 @@ describe.each(WITH_DRAFT)('the keys and drafts of the runs of %s', (release) => 
     expect(problems).toEqual([]);
   });
 
-  test("the Author tab's draft returns with its run", async () => {
+  test("the Author tab's draft is saved as a file", async () => {
     const { page, problems } = await visitWithStorage(site, release, '#sandbox');
     await openRecentRuns(page);
-    await chooseRow(page, '5 servers');
-    await expect.poll(() => shownRun(page)).toEqual(expected.runs[0]);
-    await openPanel(await ready(page), 'author');
-    const fields = page.locator('.panel.author textarea');
-    await expect
-      .poll(() => fields.evaluateAll((all: HTMLTextAreaElement[]) => all.map(({ value }) => value)))
-      .toContain(expected.draft);
+    const row = page.getByRole('listitem').filter({ hasText: '5 servers' });
+    const { bytes } = await saved(row.getByRole('button', { name: 'Save the draft' }));
+    expect(String(bytes)).toContain(expected.draft);
     expect(problems).toEqual([]);
   });
 });
+
+test.for(['marks', 'draft', 'text'])(
+  'the %s of the Author tab of 0.2.0 outlive new work, and give a file that opens',
+  async (kind) => {
+    const file = `storage-author-${kind}.json`;
+    const { address, run, caption, title } = JSON.parse(fixture('5e88aa8a', file)).expected;
+    const { page, problems } = await visitWithStorage(site, '5e88aa8a', address, 'same tab', file);
+    await expect.poll(() => shownRun(page)).toEqual(run);
+    await page.getByRole('tab', { name: 'Inspect', selected: true }).waitFor();
+    await page.getByRole('button', { name: 'Write', exact: true }).click();
+    await page.reload();
+    await openRecentRuns(page);
+    const { name, bytes } = await saved(page.getByRole('button', { name: 'Save the draft' }));
+    expect(String(bytes).startsWith('// Typed in the editor.')).toBe(kind === 'text');
+    await page.keyboard.press('Escape');
+
+    const element = await ready(page);
+    await element.getByRole('button', { name: 'Share' }).click();
+    await element.locator('[type="file"]').setInputFiles({ name, mimeType: 'application/json', buffer: bytes });
+    await element.getByText('This run is from a file.').waitFor();
+    const opened = await element.evaluate(({ cluster }: RaftPlayground) => {
+      cluster?.runScript();
+      return { ...cluster?.experiment, failures: cluster?.failures() };
+    });
+    expect(opened).toMatchObject({ failures: [], ...(title && { title: { en: title } }) });
+    expect(opened.script?.flatMap((line) => line.caption?.en ?? line.do?.type ?? []).slice(0, 6)).toEqual([
+      caption,
+      ...['clientWrite', 'wipe', 'crash', 'force', 'restart'],
+    ]);
+    expect(problems).toEqual([]);
+  },
+);
 
 /** The configuration of the leader, or `null` while there is none or it is joint. */
 const shownMembers = (page: Page) =>

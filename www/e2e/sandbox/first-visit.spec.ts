@@ -128,8 +128,8 @@ test('a partition lists the servers that were members then', async () => {
   await button('heal').click();
   await button('addServer').click();
   await advance(500);
-  await openPanel(element, 'author');
-  await expect.poll(text('.what:has-text("|")')).toMatch(/^[^6]*S5[^6]*$/);
+  await openPanel(element, 'events');
+  await expect.poll(text('.panel.events')).toMatch(/partition: [S1-5 |]*S5[S1-5 |]*\(/);
 });
 
 test("the Lab's notice about the previous run can be closed", async () => {

@@ -89,25 +89,6 @@ test('a figure of 25 logs has all of them', async () => {
   expect(problems).toEqual([]);
 });
 
-test('a key in the editor does not take back a change to a long draft', async () => {
-  await open();
-  await takeNotes(400);
-  await openPanel(element, 'author');
-  await el('[data-do="record"]').click();
-  await expect.poll(() => el('.author-live').textContent()).toContain('400');
-  await el('[data-do="bar-stop"]').click();
-  await el('[data-do="edit-json"]').click();
-  await el('.cm-content').waitFor();
-  await el('[data-step="399"] [data-do="remove"]').evaluate((button: HTMLElement) => {
-    const editor = (button.getRootNode() as ShadowRoot).querySelector('.cm-content');
-    button.click();
-    editor?.dispatchEvent(new InputEvent('beforeinput', { inputType: 'insertText', data: ' ', bubbles: true }));
-  });
-  const { bytes } = await saved(el('[data-do="save-scenario"]'));
-  expect(bytes.toString().match(/"note \d+"/g)).toHaveLength(399);
-  expect(problems).toEqual([]);
-});
-
 test.each(['takes', 'refuses'])(
   'a large file survives a reload with what was done since, if the database %s files',
   async (does) => {

@@ -478,40 +478,6 @@ test('after Edit this run, Undo takes back the last action of the post, though t
   await expect.poll(status).toBe('up');
 });
 
-test("the Author tab's draft returns with its run", async () => {
-  const record = async (caption: string) => {
-    await openPanel(element, 'author');
-    await element.locator('[data-do="record"]').click();
-    await element.locator('[data-do="bar-caption"]').click();
-    await element.locator('textarea:focus').fill(caption);
-    await act();
-    await element.locator('[data-do="bar-stop"]').click();
-    await expect.poll(() => element.locator('[data-do="save-scenario"]').isEnabled()).toBe(true);
-  };
-  const captions = () =>
-    element
-      .locator('.panel.author textarea')
-      .evaluateAll((all: HTMLTextAreaElement[]) => all.map(({ value }) => value));
-  await start();
-  await record('The first draft');
-  await reopen('#servers=7&seed=1');
-  await record('The second draft');
-  await expect(listed()).resolves.toEqual([
-    '7 servers · 1 action · with a draft',
-    '3 servers · 1 action · with a draft',
-  ]);
-  await pick(/^\s*3 servers/);
-  await expect.poll(captions).toContain('The first draft');
-  await page.goto(`${site.url}docs/`);
-  await followBarLink(page, 'Lab');
-  await ready(page);
-  await openPanel(element, 'author');
-  await expect.poll(captions).toContain('The first draft');
-  await pick(/^\s*7 servers/);
-  await expect.poll(captions).toContain('The second draft');
-  expect(problems).toEqual([]);
-});
-
 test('the list can be cleared, and a run returns to it only with its next action', async () => {
   await start();
   await act();

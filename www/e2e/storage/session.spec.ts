@@ -8,6 +8,7 @@ import { drawn, openLayout, openPanel, position, ready } from '../support/elemen
 import { useSite } from '../support/harness.js';
 import { changeStored, keeps, stored } from '../support/kept.js';
 import { withoutRule } from '../support/labs.js';
+import { saved } from '../support/saving.js';
 import { fromPlaybackMenu, openSpeedSlider } from '../support/transport.js';
 
 type Element = HTMLElementTagNameMap['raft-playground'];
@@ -532,8 +533,11 @@ test('a session that 172bb09 stored opens with its runs, branches and draft', { 
   await open('#servers=5');
   await reloadWith(session);
   await expect.poll(traceHash).toBe(traceHashes[1]);
-  // The author's tab was open, with a recorded crash of S2 as its draft.
-  await expect.poll(() => text('.panel.author')).toMatch(/crash.*S2|S2.*crash/is);
+  // The draft is a recorded crash of S2.
+  await page.getByRole('combobox', { name: 'Cluster or experiment' }).selectOption({ label: 'Recent runs…' });
+  const { bytes } = await saved(page.getByRole('button', { name: 'Save the draft' }));
+  expect(String(bytes)).toContain('{ "type": "crash", "server": 2 }');
+  await page.keyboard.press('Escape');
   await element.locator('[data-do="come-back"]').click();
   await expect.poll(traceHash).toBe(traceHashes[0]);
   await expect

@@ -115,21 +115,11 @@ test('a deposed leader answers a stale read', { tags: 'quick' }, async () => {
 test('a partition is described without the spare servers', async () => {
   await open();
   await element.evaluate((node: RaftPlayground) => node.pause());
-  await openPanel(element, 'author');
-  await element.locator('[data-do="record"]').click();
-  await openPanel(element, 'inspect');
   await choose(1, 'isolate');
   await openPanel(element, 'events');
   const described = /partition: S1 \| S2 S3 \(/;
   await expect.poll(() => element.locator('.panel.events').textContent()).toMatch(described);
   await expect.poll(() => element.locator('.panel.events').textContent()).not.toMatch(/S[4-7]/);
-  await openPanel(element, 'author');
-  await expect.poll(() => element.locator('.author-steps').textContent()).toMatch(described);
-  await openPanel(element, 'inspect');
-  await element.locator('[data-do="bar-stop"]').click();
-  await openPanel(element, 'author');
-  await element.locator('[data-do="save-scenario"]').waitFor();
-  await expect.poll(() => element.locator('.author-steps').textContent()).toMatch(described);
 });
 
 test('a menu works with the keyboard, and axe finds no fault in it', async () => {

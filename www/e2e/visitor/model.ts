@@ -4,13 +4,13 @@
 export interface Piece {
   kind: 'run' | 'text' | 'post' | 'attempt';
   /**
-   * What identifies it: the marks in a run and its Author draft, in a text, or in a post's captions. For an attempt, the
+   * What identifies it: the marks in a run, in a text, or in a post's captions. For an attempt, the
    * challenge's title and the numbered moves.
    */
   marks: string[];
 }
 
-const FIELDS = ['value', 'draft', 'text', 'caption'] as const;
+const FIELDS = ['value', 'text', 'caption'] as const;
 export type Field = (typeof FIELDS)[number];
 
 const MARK = new RegExp(`\\b(?:${FIELDS.join('|')})_\\d+\\b`, 'g');

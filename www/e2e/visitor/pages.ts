@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { drawn, openPanel } from '../support/element.js';
+import { drawn } from '../support/element.js';
 import { followBarLink } from '../support/site-bar.js';
 import { marksIn, type Piece } from './model.js';
 
@@ -33,7 +33,6 @@ export const playground = (page: Page): Locator => page.locator('#playground');
 export const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 export const captions = (page: Page): Locator => page.getByRole('textbox', { name: /^Caption / });
 export const source = (page: Page, name: string): Locator => page.getByRole('radio', { name, exact: true });
-export const draftTitle = (page: Page): Locator => page.locator('.panel.author input[name="title-en"]');
 export const playedMoves = (page: Page): Locator => page.locator('.played-moves li');
 export const attemptOffers = (page: Page): Locator =>
   page.getByRole('group', { name: 'Unfinished attempts' }).getByRole('link');
@@ -79,11 +78,6 @@ export async function openChallenge(page: Page, id: string): Promise<void> {
 export async function chooseAttempt(page: Page, index: number): Promise<void> {
   await attemptOffers(page).nth(index).click();
   await playedMoves(page).first().waitFor();
-}
-
-export async function openAuthorTab(page: Page): Promise<void> {
-  await openPanel(playground(page), 'author');
-  await page.locator('.panel.author [data-do="record"]').waitFor();
 }
 
 /** A list of earlier work. Each row is a button that opens a piece. */
@@ -139,12 +133,6 @@ export async function shownRun(page: Page): Promise<Piece> {
     JSON.stringify(cluster?.branches().map((_, branch) => cluster.actions(branch))),
   );
   return { kind: 'run', marks: marksIn(recording) };
-}
-
-export async function shownRunWithDraft(page: Page): Promise<Piece> {
-  await openAuthorTab(page);
-  const { marks } = await shownRun(page);
-  return { kind: 'run', marks: [...marks, ...marksIn(await valuesOf(draftTitle(page)))] };
 }
 
 /** `null` on a page without work. */

@@ -13,7 +13,7 @@ import {
   RECENT_RUNS,
   type RecentList,
   shownPiece,
-  shownRunWithDraft,
+  shownRun,
 } from './pages.js';
 
 export async function findWork(page: Page): Promise<Piece[]> {
@@ -21,7 +21,7 @@ export async function findWork(page: Page): Promise<Piece[]> {
   await followBar(page, 'Embed');
   found.push(...(await readList(page, RECENT_POSTS, shownPiece)));
   await followBar(page, 'Sandbox');
-  found.push(...(await readList(page, RECENT_RUNS, shownRunWithDraft)));
+  found.push(...(await readList(page, RECENT_RUNS, shownRun)));
   for (const id of CHALLENGES) found.push(...(await readAttempts(page, id)));
   return found.filter((piece) => piece !== null);
 }

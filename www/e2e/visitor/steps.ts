@@ -15,9 +15,7 @@ import {
   captions,
   chooseAttempt,
   chooseRow,
-  draftTitle,
   followBar,
-  openAuthorTab,
   openChallenge,
   placeOf,
   playedMoves,
@@ -25,7 +23,6 @@ import {
   RECENT_POSTS,
   RECENT_RUNS,
   shownPiece,
-  shownRunWithDraft,
   source,
 } from './pages.js';
 import type { Visitor } from './visitor.js';
@@ -123,17 +120,6 @@ const RUN_STEPS: Step[] = [
       if (isAt(page, 'sandbox')) await toSandbox(page);
       await button(page, 'Start over').click();
       await arrive(page);
-    },
-  },
-  {
-    name: 'edit the Author draft',
-    weight: 2,
-    async take(visitor) {
-      const { page } = visitor;
-      if (!isAt(page, 'sandbox')) await followBar(page, 'Sandbox');
-      await openAuthorTab(page);
-      if ((await draftTitle(page).count()) === 0) await page.locator('[data-do="use-run"]').click();
-      return visitor.make('draft', (mark) => append(draftTitle(page), mark), shownRunWithDraft);
     },
   },
 ];

@@ -48,7 +48,6 @@ async function walk(seed: number, plan: Step[][], isPlainHttp = false): Promise<
 test('a short walk loses nothing', { tags: ['quick', 'chromium'] }, async () => {
   const work = [
     "choose a run in the title's menu, and write",
-    'edit the Author draft',
     'put the run in a post, and edit a caption',
     'edit the Embed text',
     'make a move in a challenge',

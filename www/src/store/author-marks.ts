@@ -4,7 +4,7 @@ import { MAX_LINES } from '../engine/argument-checks.js';
 import type { Packed, RecordedAction } from '../engine/formats/transcript.js';
 import type { Cluster } from '../engine.js';
 
-/** The parts of a run that the author needs. */
+/** The parts of a run from which a script is written. */
 export interface SavedRun {
   scenario: Scenario;
   branches: (Fork & { actions: RecordedAction[] })[];

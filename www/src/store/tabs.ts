@@ -3,7 +3,7 @@ import { type Ability, can, type Run } from '../engine/run.js';
 /** The tabs of each layout of the full application, in order. */
 export const TABS = {
   sandbox: ['inspect', 'events', 'spacetime', 'algorithm', 'rules'],
-  lab: ['diagram', 'history', 'metrics', 'chaos', 'explorer', 'breakpoints', 'branches', 'author'],
+  lab: ['diagram', 'history', 'metrics', 'chaos', 'explorer', 'breakpoints', 'branches'],
 } as const;
 
 export type TabSet = keyof typeof TABS;
@@ -11,8 +11,9 @@ export type Tab = (typeof TABS)[TabSet][number];
 
 export const layoutOf = (tab: Tab): TabSet => (TABS.sandbox.some((one) => one === tab) ? 'sandbox' : 'lab');
 
-/** The tab with this name, if there is one. */
-export const findTab = (name: unknown): Tab | undefined => [...TABS.sandbox, ...TABS.lab].find((tab) => tab === name);
+/** The tab with this name, if there is one. Stored sessions, links and pages may name the former tab `author`. */
+export const findTab = (name: unknown): Tab | undefined =>
+  name === 'author' ? 'inspect' : [...TABS.sandbox, ...TABS.lab].find((tab) => tab === name);
 
 /** A run has a tab if it has one of these abilities. The other tabs need a `Cluster`. */
 const NEEDS: Partial<Record<Tab, readonly Ability[]>> = {

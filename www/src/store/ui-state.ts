@@ -35,6 +35,7 @@ export interface StackedRun {
   source: Source;
   view: RunView;
   /** What replaced it. */
+  // Only a stored session has `preview`.
   replacedBy: 'found' | 'file' | 'preview' | 'restart' | 'other';
   /** The tab that was open. */
   tab?: Tab;

@@ -9,7 +9,7 @@ export interface OpenScenarioCommand {
   /** Show the end of its script instead of the start. */
   atEnd?: boolean;
   /** Why the current run is left. The default is `found`. */
-  replacedBy?: 'found' | 'preview' | 'restart';
+  replacedBy?: 'found' | 'restart';
 }
 
 /** Exports a scenario that chaos or the explorer found. */

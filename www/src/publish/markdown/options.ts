@@ -2,10 +2,11 @@
 
 import { failureOf } from '../../engine/error.js';
 import { nearestName } from '../../engine/spelling.js';
+import { KEYWORD_ATTRIBUTES } from '../../scenario/presentation/attribute-values.js';
 import { optionsIn } from '../../scenario/text-form/options.js';
 import { inLine } from '../../scenario/text-form/parser/line.js';
 import { textError } from '../../scenario/text-form/reasons.js';
-import { KEYWORDS } from '../../shell/keywords.js';
+import { isKeyword, KEYWORDS } from '../../shell/keywords.js';
 import type { Attributes } from './markup.js';
 
 const NUMBERS = { height: '300', speed: '0.1' };
@@ -31,9 +32,9 @@ export function checkOptions(options: Attributes): void {
       { word, example: `${option} ${valid[0]}`, suggestion: nearestName(word, valid) },
       { option },
     );
-  for (const [option, choices] of Object.entries(KEYWORDS)) {
+  for (const option of KEYWORD_ATTRIBUTES) {
     const word = options[option];
-    if (word !== undefined && !choices.includes(word)) throw refuse(option, word, choices);
+    if (word !== undefined && !isKeyword(option, word)) throw refuse(option, word, KEYWORDS[option]);
   }
   for (const [option, example] of Object.entries(NUMBERS)) {
     const word = options[option];

@@ -45,10 +45,6 @@ function actionCommands(key: string, { frame, selection, picked }: KeyContext, f
       return frame.hasBadLink ? [command('act', { type: 'heal' })] : [];
     case 'w':
       return [command('write', undefined)];
-    case 'r':
-      return [command('author', { do: 'toggle' })];
-    case 'a':
-      return [command('author', { do: 'captionHere' })];
     case 'f':
       return [command('fork', undefined)];
     case 'n':

@@ -182,7 +182,6 @@ export function applicationLook(store: Store, t: Strings, panels: Panels, main: 
       hasRoomForDrawing() && (state.focus !== null || hasDrawing(state)) && 'drawing',
       state.tab,
       state.tab === 'events' && state.asksWhy && 'why',
-      liveStore.author.isRecording && state.tab !== 'author' && 'recording',
       state.sharing && 'share',
       state.uncopied !== null && 'uncopied',
       state.help && 'help',

@@ -65,7 +65,7 @@ export function frame(props: Props): TemplateResult {
           ${isBaseline ? drawing : nothing}
           <div class="logs" ?hidden=${!visible.has(below)}><div class=${isBaseline ? 'history' : 'log-view'} data-slot=${below}></div></div>
           <div class="side" @pointerdown=${holdLogs}>
-            ${slot('recording')} ${slot('violations')} ${slot('status', 'summary')}
+            ${slot('violations')} ${slot('status', 'summary')}
             <div class="tab-strip">${tabList(props)}</div>
             <div class="panels" data-focus=${state.focus?.kind ?? nothing}>${allTabs(props).map(tabPanel)} ${isBaseline ? nothing : drawing}</div>
             ${backNotice(props)}

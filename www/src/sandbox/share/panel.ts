@@ -45,7 +45,7 @@ export const mount: Mount = (context) => {
 
   const embedOf = async (cluster: Cluster) => {
     const isModified = rulesEverOffOnBranch(cluster).length > 0;
-    return embedHtml(markModified(await embeddedLink(cluster), isModified), 'full', store.state.home);
+    return embedHtml(markModified(await embeddedLink(cluster), isModified), store.state.home);
   };
   const recording = (cluster: Cluster) => new Blob([cluster.pack()], { type: 'application/json' });
 

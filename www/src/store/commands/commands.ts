@@ -11,7 +11,6 @@ import type { Sheet } from '../../analysis/sandbox.js';
 import type { StagingMove } from '../../analysis/staging-move.js';
 import type { Selected } from '../selection.js';
 import type { Tab, TabSet } from '../tabs.js';
-import type { AuthorCommand } from './author-command.js';
 import type { FigureCommand } from './figure-command.js';
 import type { ShareCommand } from './share-command.js';
 
@@ -115,7 +114,6 @@ export interface Commands {
   /** Close the notice that leads back to the previous run. That run is still kept. */
   closeBackNotice: undefined;
   share: ShareCommand;
-  author: AuthorCommand;
   /** Save what a view shows. */
   figure: FigureCommand;
   /** Open a tab, in whichever layout has it. */

@@ -4,7 +4,7 @@ import { foldMoves } from '../../analysis/move-notes.js';
 import { can, type Run } from '../../engine/run.js';
 import type { Cluster } from '../../engine.js';
 import { type Strings, withAllWords } from '../../i18n/index.js';
-import { AuthorState } from '../author-state.js';
+import type { AuthorMark } from '../author-marks.js';
 import { Breakpoints } from '../breakpoints.js';
 import { COMMANDS } from '../commands/handlers.js';
 import { withoutIgnoredCandidates } from '../queries/ignored-candidates.js';
@@ -26,7 +26,8 @@ import { onBranch } from './stored-goals.js';
 export class LiveStore {
   readonly branches = new BranchBook();
   readonly breakpoints = new Breakpoints();
-  readonly author = new AuthorState();
+  /** The captions and assertions that an earlier release stored with a run. They are stored again unchanged. */
+  readonly storedMarks = new WeakMap<Run, AuthorMark[]>();
   readonly stack: RunStack;
   readonly commands = COMMANDS;
   readonly openSource = openSource;

@@ -185,9 +185,7 @@ export class RunStack {
       }
       this.recent?.onLeave();
       const current = store.run;
-      // One preview replaces another, unless the user has changed that one.
-      const isPreview = replacedBy === 'preview' && store.state.stack.at(-1)?.replacedBy === 'preview';
-      const keep = !(isPreview || replacedBy === 'restart') || (current !== null && this.#isModified(current));
+      const keep = replacedBy !== 'restart' || (current !== null && this.#isModified(current));
       if (current && keep) this.#push(this.#toStackedRun(current, replacedBy));
       store.close(keep);
       store.set({ historyFile: null });
@@ -231,7 +229,7 @@ export class RunStack {
     if (!can(run, 'cluster')) return false;
     try {
       const branches = run.branches();
-      const marks = this.#store.liveStore.author.marksOf(run);
+      const marks = this.#store.liveStore.storedMarks.get(run) ?? [];
       return branches.length > 1 || branches.some(({ actions }) => actions > 0) || marks.length > 0;
     } catch {
       return false;

@@ -38,8 +38,6 @@ export interface RecentRuns {
   onLeave(): void;
   /** A run is shown that the page did not ask for. `origin` is what the page asked for when it stored the session. */
   onReturn(origin?: Source): void;
-  /** The author's draft has changed, and the user did not change it. */
-  onDraftRestored(): void;
   /** Something has changed that may have to be stored. */
   onChange(): void;
   dispose(): void;

@@ -1,14 +1,21 @@
 import { untracked } from '@preact/signals-core';
 import type { Run } from '../../engine/run.js';
 import { withPanelWords } from '../../i18n/index.js';
-import type { AuthorNotes } from '../author-state.js';
 import { isLoadFailure, loadModule } from '../failure.js';
 import type { RequestToken } from '../runs/latest-wins.js';
 import type { Source } from '../sources/source.js';
 import type { Store } from '../store.js';
 import type { StackedRun } from '../ui-state.js';
 import type { RecentRuns } from './recent-runs.js';
-import { buildSession, originKey, originOf, type Session, type StoredRun, storedRunOf } from './session.js';
+import {
+  buildSession,
+  originKey,
+  originOf,
+  type Session,
+  type StoredDraft,
+  type StoredRun,
+  storedRunOf,
+} from './session.js';
 import type { SessionStore } from './session-store.js';
 import { StorageWarning } from './storage-warning.js';
 import { readTab } from './tab.js';
@@ -35,8 +42,8 @@ export class SessionLoader {
   /** Set by the first `open`. Resolves to `null` if nothing can be stored. */
   #openingStorage: Promise<SessionStore | null> | null = null;
   #storage: SessionStore | null = null;
-  /** An author's draft that was stored with another run and has not been restored yet. */
-  #draft: AuthorNotes | null = null;
+  /** The draft in this tab's stored session. It is stored again unchanged, whichever run the page opens. */
+  #draft: StoredDraft | null = null;
   /** Storage has not answered, so the stored session stays as it is and no other is stored. */
   #isUnread = false;
   /** The session cannot be written. */
@@ -54,7 +61,8 @@ export class SessionLoader {
   async open(name: string, source: Source, request: RequestToken): Promise<boolean> {
     try {
       const isRestored = await this.#restore(name, source, request);
-      if (!isRestored) void this.#restoreDraft();
+      // Before the first write replaces the stored session, its draft and its runs must be kept.
+      if (!isRestored && readTab() !== null) void this.#take();
       return isRestored;
     } catch (error) {
       this.unrestored = { name, source, isRetrying: false };
@@ -87,13 +95,6 @@ export class SessionLoader {
   /** Opens a run of that list. Resolves to `null` if it is damaged, and throws if a download fails. */
   async openStored(stored: StoredRun): Promise<StackedRun | null> {
     return (await loadModule(import('./session-restore.js'))).openStoredRun(stored, this.#store);
-  }
-
-  /** Restores the author's draft that was stored with a run of that list. */
-  async replaceDraft(json: string): Promise<void> {
-    (await loadModule(import('./session-restore.js'))).replaceDraft(json, this.#store.liveStore.author);
-    this.#recent?.onDraftRestored();
-    this.#store.changed();
   }
 
   dispose(): void {
@@ -135,6 +136,7 @@ export class SessionLoader {
   async #take(): Promise<Session | null> {
     try {
       const session = (await (await this.#openingStorage)?.take()) ?? null;
+      if (session?.author?.draft || session?.author?.text) this.#draft = session.author;
       if (session) await this.#recent?.onSessionRead(session);
       return session;
     } catch {
@@ -152,13 +154,6 @@ export class SessionLoader {
     return this.#recent?.resumes || session?.origin === originKey(source) ? session : null;
   }
 
-  /** The author's draft that this tab stored with another run. Call it before the first write. */
-  async #readStoredDraft(): Promise<AuthorNotes | null> {
-    if (readTab() === null) return null;
-    const { author } = (await this.#take()) ?? {};
-    return author && (author.draft !== null || author.text !== null) ? author : null;
-  }
-
   #sessionToStore(): Session | null {
     const store = this.#store;
     const { run } = store;
@@ -168,8 +163,7 @@ export class SessionLoader {
     this.warning.set('tooLong', tooLong.includes(run));
     const fresh = tooLong.filter((one) => one !== run && !this.#warned.has(one));
     for (const one of fresh) this.#warned.add(one);
-    const { draft, text, isRecording } = session.author ?? {};
-    if (this.#draft && !draft && text == null && !isRecording) session.author = this.#draft;
+    if (this.#draft) session.author = this.#draft;
     if (fresh.length > 0) this.#sayAboutSession('leftTooLongToKeep');
     return session;
   }
@@ -211,21 +205,6 @@ export class SessionLoader {
     else if (session.playing && !store.state.still) store.play();
     else store.liveStore.say((t) => t.resumed);
     return true;
-  }
-
-  /** An author's draft is restored whichever run the page opens. */
-  async #restoreDraft(): Promise<void> {
-    this.#draft = await this.#readStoredDraft();
-    if (!this.#draft) return;
-    try {
-      const { restoreDraft } = await import('./session-restore.js');
-      restoreDraft(this.#draft, this.#store.liveStore.author);
-      this.#recent?.onDraftRestored();
-      this.#draft = null;
-      this.#store.changed();
-    } catch {
-      // It stays stored until it can be read.
-    }
   }
 
   /** Tries once more to restore a session that a failed download kept from opening. */

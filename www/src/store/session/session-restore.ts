@@ -4,7 +4,6 @@ import { can } from '../../engine/run.js';
 import { Cluster } from '../../engine.js';
 import { readDisplay, withDisplay } from '../../scenario/presentation/display.js';
 import type { AuthorMark } from '../author-marks.js';
-import type { AuthorNotes, AuthorState } from '../author-state.js';
 import { MAX_BREAKPOINTS } from '../breakpoints.js';
 import { isLoadFailure } from '../failure.js';
 import type { StoredGoal } from '../live/stored-goals.js';
@@ -16,7 +15,7 @@ import type { Store } from '../store.js';
 import { findTab } from '../tabs.js';
 import type { StackedRun } from '../ui-state.js';
 import { type Session, type StoredRun, unplayable } from './session.js';
-import { amount, count, objectWith, orNull, scenario, selection, validOr, words } from './stored-shapes.js';
+import { amount, count, objectWith, orNull, selection, validOr, words } from './stored-shapes.js';
 import { goal, restoreUndo } from './stored-undo.js';
 
 /** The maximum number of branches in a run. */
@@ -40,7 +39,6 @@ const mark = objectWith<AuthorMark>(
   ['branch', 'step', 'timeMs'],
 );
 const marks = is.list(mark, MAX_MARKS);
-const author = objectWith<AuthorNotes>({ draft: orNull(scenario), text: orNull(longText), isRecording: is.boolean });
 const goals = is.list(objectWith<StoredGoal>({ branch: count, step: count, goal }), MAX_STORED_GOALS);
 const event = orNull(objectWith<readonly [branch: number, event: number]>({ 0: count, 1: count }));
 const reason = is.oneOf('found', 'file', 'preview', 'anew', 'other');
@@ -51,7 +49,7 @@ interface Restored {
   stack: StackedRun[];
   /** The current run was too long to be stored, and starts over. */
   isRestarted: boolean;
-  /** Restores the rest of the session. If another run is shown by now (`isShown` is false), the user's newer work stays. */
+  /** Restores the rest of the session. If another run is shown by now (`isShown` is false), its tab and speed stay. */
   apply(isShown: boolean): void;
 }
 
@@ -76,32 +74,13 @@ export async function restore({ runs, ...session }: Session, store: Store): Prom
       store.showTab(findTab(session.panel) ?? (session.panel === 'why' ? 'events' : 'inspect'));
       store.liveStore.breakpoints.onRunOpened(shown.run);
     }
-    if (isShown || isEmpty(store.liveStore.author)) restoreWork(session, store, isShown && !isRestarted);
+    restoreBreakpoints(session, store, isShown && !isRestarted);
   };
   return { shown, stack, isRestarted, apply };
 }
 
-function isEmpty({ draft, text, isRecording }: AuthorState): boolean {
-  return draft === null && text === null && !isRecording;
-}
-
-/** Restores a draft that was stored with another run, unless the user has begun a new one. */
-export function restoreDraft(notes: AuthorNotes, state: AuthorState): void {
-  const { draft, text } = validOr(author, notes, state.notes());
-  if (isEmpty(state)) state.replaceDraft(draft, text);
-}
-
-/** Makes a stored draft the current one, unless it is damaged. The Author tab's Undo returns to the one that it replaces. */
-export function replaceDraft(json: string, state: AuthorState): void {
-  const parsed: is.Check<AuthorNotes> = (_, path) => author({ ...JSON.parse(json), isRecording: false }, path);
-  const { draft, text } = validOr(parsed, json, state.notes());
-  if (text !== state.text || JSON.stringify(draft) !== JSON.stringify(state.draft)) state.replaceDraft(draft, text);
-}
-
-/** Restores the author's draft and the breakpoints. Hit counts hold only for the run in which they were counted. */
-function restoreWork(session: Omit<Session, 'runs'>, store: Store, withHits: boolean): void {
-  const { draft, text, isRecording } = validOr(author, session.author, store.liveStore.author.notes());
-  Object.assign(store.liveStore.author, { draft, text, isRecording });
+/** Hit counts hold only for the run in which they were counted. */
+function restoreBreakpoints(session: Omit<Session, 'runs'>, store: Store, withHits: boolean): void {
   for (const breakpoint of validOr(
     is.list(objectWith<StoredBreakpoint>({}), MAX_BREAKPOINTS),
     session.breakpoints,
@@ -129,7 +108,7 @@ export async function openStoredRun(kept: StoredRun, store: Store): Promise<Stac
     const { servers } = run.frame().header;
     const selected = orNull(selection(servers));
     store.liveStore.branches.recall(run, validOr(branchNotes, kept.notes, { names: [], deletions: [] }));
-    store.liveStore.author.setMarks(run, validOr(marks, kept.marks, []));
+    store.liveStore.storedMarks.set(run, validOr(marks, kept.marks, []));
     store.liveStore.stack.recent?.recall(run, kept.recent);
     const view = {
       focus: null,

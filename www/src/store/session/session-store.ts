@@ -26,7 +26,7 @@ export interface SessionHost {
 }
 
 interface SessionRecord extends StoredSession {
-  /** The author's draft as JSON, because cloning the objects of a long script is slow. */
+  /** In a session of release 0.2.0 or earlier: `author.draft` as JSON. */
   draft?: string;
 }
 
@@ -149,7 +149,7 @@ export class SessionStore {
     const { db } = this.#connection;
     if (!db || session !== this.#latest) return;
     const change = db.transaction('sessions', 'readwrite');
-    const put = change.store.put({ ...session, ...serializeDraft(session), key: this.#key, at: Date.now() });
+    const put = change.store.put({ ...session, key: this.#key, at: Date.now() });
     change.commit();
     await Promise.all([put, change.done]);
   }
@@ -213,16 +213,7 @@ function connect(onOpen: () => void): Connection<Schema> {
   });
 }
 
-const serializedDrafts = new WeakMap<object, string>();
-
-function serializeDraft({ author }: Session): Partial<SessionRecord> {
-  if (!author?.draft) return {};
-  const draft = serializedDrafts.get(author.draft) ?? JSON.stringify(author.draft);
-  serializedDrafts.set(author.draft, draft);
-  return { author: { ...author, draft: null }, draft };
-}
-
-/** The inverse of `serializeDraft`. Returns `null` if the draft is damaged. */
+/** Reads the draft of a stored session. Returns `null` if the draft is damaged. */
 function withDraft(record: SessionRecord): StoredSession | null {
   try {
     if (record.author && record.draft) record.author.draft = JSON.parse(record.draft);

@@ -87,7 +87,7 @@ test('only the damaged fields of a stored run are dropped', async () => {
   const again = await restore(damaged as unknown as Session, its);
   expect(again?.stack).toEqual([]);
   expect(again?.shown).toMatchObject({ view: { selection: null, explained: null, subject: null } });
-  expect(its.liveStore.author.draft).toBeNull();
+  expect(again && its.liveStore.storedMarks.get(again.shown.run)).toEqual([]);
   expect(again && its.liveStore.branches.list(again.shown.run).map(({ name }) => name)).toEqual(['main']);
 });
 

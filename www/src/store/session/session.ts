@@ -4,7 +4,6 @@ import { type Packed, sizeOf } from '../../engine/formats/transcript.js';
 import { can, type Run } from '../../engine/run.js';
 import { type Display, displayOf } from '../../scenario/presentation/display.js';
 import type { AuthorMark } from '../author-marks.js';
-import type { AuthorNotes } from '../author-state.js';
 import type { StoredGoal } from '../live/stored-goals.js';
 import type { Notes } from '../panel-state.js';
 import type { BranchNotes } from '../runs/branches.js';
@@ -20,7 +19,7 @@ export interface StoredRun {
   source: Source;
   notes: BranchNotes;
   display?: Display;
-  /** The author's captions and expectations. */
+  /** The captions and assertions of the Author tab of release 0.2.0 or earlier. */
   marks?: AuthorMark[];
   undo?: UndoNotes;
   /** The undo stack of release 0.1.17 or earlier. */
@@ -40,6 +39,13 @@ export interface StoredRun {
   recent?: unknown;
 }
 
+/** The scenario that was being written in the Author tab of release 0.2.0 or earlier. */
+export interface StoredDraft {
+  draft?: unknown;
+  /** Its JSON, if the user typed that. */
+  text?: unknown;
+}
+
 /** What survives a reload. */
 export interface Session {
   /** The source that the page asked for, as a key. The session is restored only if the page asks for the same again. */
@@ -52,7 +58,7 @@ export interface Session {
   quorums: boolean;
   playing: boolean;
   breakpoints: { when: BreakWhen; enabled: boolean; hits?: number }[];
-  author?: AuthorNotes;
+  author?: StoredDraft;
   /** The state of the panels. */
   panels?: Record<string, Notes>;
 }
@@ -77,7 +83,7 @@ export const MAX_SESSION = 16_000_000;
  */
 export function buildSession(store: Store, origin: Source, shown: StackedRun): { session: Session; tooLong: Run[] } {
   const { state, panels } = store;
-  const { breakpoints, author } = store.liveStore;
+  const { breakpoints } = store.liveStore;
   const tooLong: Run[] = [];
   let room = MAX_SESSION;
   const storeIfItFits = (stacked: StackedRun, replacedBy: StackedRun['replacedBy'] | null): StoredRun[] => {
@@ -106,7 +112,6 @@ export function buildSession(store: Store, origin: Source, shown: StackedRun): {
       .list(shown.run)
       .filter(({ scripted }) => !scripted)
       .map(({ when, enabled, hits }) => ({ when, enabled, hits })),
-    author: author.notes(),
     panels: panels.collect(shown.run),
   };
   return { session, tooLong };
@@ -149,7 +154,7 @@ export function storedRunOf(stacked: StackedRun, store: Store): StoredRun | null
 function toStoredRun(
   { run, source, view }: StackedRun,
   replacedBy: StackedRun['replacedBy'] | null,
-  { liveStore: { branches, author, stack } }: Store,
+  { liveStore: { branches, storedMarks, stack } }: Store,
 ): StoredRun {
   const { selection, explained, subject, undo, arrival, goals } = view;
   return {
@@ -157,7 +162,7 @@ function toStoredRun(
     source,
     notes: branches.notes(run),
     display: displayOf(run),
-    marks: author.marksOf(run),
+    marks: storedMarks.get(run) ?? [],
     undo: undo.notes(),
     takenBack: undo.takenBack,
     isStepped: arrival.isStepped,

@@ -6,11 +6,10 @@ import { displayOf, withDisplayLink } from '../../scenario/presentation/display.
 import { escapeMarkup } from '../../util/escape.js';
 import { linkOf, shownBranch } from './shown-branch.js';
 
-/** HTML that embeds the element. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
-export function embedHtml(src: string, controls: 'full' | 'mini', home: URL | null): string {
+/** HTML that embeds the Sandbox. `src` is a link (`#v1:…`) or the URL of a file, and is escaped. */
+export function embedHtml(src: string, home: URL | null): string {
   const script = scriptUrl(home);
-  const shown = controls === 'full' ? 'controls' : 'show="ring logs caption"';
-  return `<script data-cfasync="false" type="module" src="${escapeMarkup(script)}"></script>\n<raft-playground src="${escapeMarkup(src)}" ${shown}></raft-playground>`;
+  return `<script data-cfasync="false" type="module" src="${escapeMarkup(script)}"></script>\n<raft-playground src="${escapeMarkup(src)}" controls></raft-playground>`;
 }
 
 /** The `src` of an element that shows the current branch, and no other. */

@@ -1,6 +1,6 @@
 // Checks that a script repeats the run that it was written from.
 
-import { Cluster, type EventView, type Scenario } from '../../../engine.js';
+import { Cluster, type EventView, type Scenario } from '../../engine.js';
 
 const BATCH = 1_000;
 

@@ -2,15 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { MAX_LINES } from '../../../engine/argument-checks.js';
-import { Cluster, type Scenario } from '../../../engine.js';
-import { author as zh } from '../../../i18n/zh/features/author.js';
-import { type AuthorMark, isTooLong } from '../../../store/author-marks.js';
-import { AuthorState } from '../../../store/author-state.js';
-import { BranchBook } from '../../../store/runs/branches.js';
-import { UndoStack } from '../../../store/runs/undo-stack.js';
-import { dryRun, linkTo } from './dry-run.js';
-import { Recorder } from './recorder.js';
+import { MAX_LINES } from '../../engine/argument-checks.js';
+import { Cluster, type Scenario } from '../../engine.js';
+import { type AuthorMark, isTooLong } from '../../store/author-marks.js';
+import { BranchBook } from '../../store/runs/branches.js';
+import { UndoStack } from '../../store/runs/undo-stack.js';
 import { write } from './script-writer.js';
 
 /** The scenario of what was done, without lines that only wait or speak: these are steps, too, and would shift all others. */
@@ -58,8 +54,9 @@ test('an action at the time of a step is placed after it, at most an instant lat
   run.advance(500);
   const { scenario, divergenceMs } = await write({ saved: run.save(), marks: [] });
   expect(scenario.script.map(({ atMs }) => atMs)).toEqual([timeMs + 0.001, timeMs + 0.001, expect.any(Number)]);
-  const result = await dryRun(scenario);
-  expect(result.problems).toEqual([]);
+  const again = await Cluster.fromScenario(scenario);
+  again.runScript();
+  expect(again.failures()).toEqual([]);
   expect(divergenceMs).toBeNull();
 });
 
@@ -98,7 +95,7 @@ test('a course that was left is no part of it, nor what was said about it', asyn
 });
 
 test('acting in an experiment keeps its script, and each of its lines happens when it did', async () => {
-  const text = readFileSync(new URL('../../../../../scenarios/split-brain.json', import.meta.url), 'utf8');
+  const text = readFileSync(new URL('../../../../scenarios/split-brain.json', import.meta.url), 'utf8');
   const run = await Cluster.fromScenario(text);
   for (let i = 0; i < 60; i++) run.step();
   run.advance(0.3);
@@ -115,7 +112,7 @@ test('acting in an experiment keeps its script, and each of its lines happens wh
 });
 
 test('an experiment in which nobody acted stays as it is', async () => {
-  const text = readFileSync(new URL('../../../../../scenarios/figure-8.json', import.meta.url), 'utf8');
+  const text = readFileSync(new URL('../../../../scenarios/figure-8.json', import.meta.url), 'utf8');
   const run = await Cluster.fromScenario(text);
   run.runScript();
   expect((await write({ saved: run.save(), marks: [] })).scenario).toEqual(run.scenario());
@@ -151,59 +148,9 @@ test('an action that was undone is not in the script', async () => {
   run.advance(30);
   trail.act(run, () => run.crash(2));
   trail.undo(run, new BranchBook());
-  const recorder = new Recorder(new AuthorState());
-  expect(recorder.look(run).rows).toHaveLength(1);
-  const { scenario, endMs } = await write(recorder.take(run));
+  const { scenario, endMs } = await write({ saved: run.save(), marks: [] });
   expect(scenario.script.flatMap(({ do: action }) => action ?? [])).toEqual([{ type: 'crash', server: 1 }]);
   expect(endMs).toBe(run.frame().header.timeMs);
-});
-
-test('actions are read from the run, including those that bypassed the recorder', async () => {
-  const run = await Cluster.create({ servers: 3, seed: 4 });
-  const recorder = new Recorder(new AuthorState());
-  run.advance(50);
-  recorder.add(run, { caption: { en: 'first' } });
-  run.crash(1);
-  expect(recorder.look(run).rows.map(({ step, isFixed }) => [Object.keys(step), isFixed])).toEqual([
-    [['caption'], false],
-    [['do'], true],
-  ]);
-  recorder.change(run, 0, { caption: { en: 'changed' } });
-  expect(recorder.take(run).marks.map(({ caption }) => caption?.en)).toEqual(['changed']);
-  recorder.change(run, 1, { do: 'remove' });
-  recorder.change(run, 0, { do: 'remove' });
-  expect(recorder.look(run).rows).toHaveLength(1);
-});
-
-test('a rehearsal says when each line is done and what goes wrong', async () => {
-  const scenario: Scenario = {
-    version: 1,
-    id: 'x',
-    title: { en: 'X' },
-    cluster: { servers: 3, seed: 1 },
-    script: [
-      { atMs: 10, do: { type: 'timeout', server: 1 } },
-      { when: { type: 'leader', server: 1 }, afterMs: 5 },
-      { afterMs: 5, expect: { type: 'leader', server: 2 } },
-      { when: { type: 'leader', server: 2 }, withinMs: 20 },
-      { atMs: 2_000 },
-    ],
-  };
-  const result = await dryRun(scenario);
-  expect(result.times.map((time) => typeof time)).toEqual(['number', 'number', 'number', 'object', 'object']);
-  expect(result.claims).toEqual({ held: 0, all: expect.any(Number) });
-  const problems = result.problems;
-  expect(problems.map(({ failure, claim }) => [/^line \d+/.test(failure.message), claim?.type])).toContainEqual([
-    true,
-    'leader',
-  ]);
-  expect(problems.map(zh.problem).join()).not.toMatch(/line|leads|time/);
-  const again = await Cluster.fromLink(await linkTo(scenario));
-  expect(again.scenario().script).toHaveLength(5);
-  expect(again.frame().header.step).toBe(0);
-  await expect(dryRun({ ...scenario, cluster: { servers: 99 } })).rejects.toMatchObject({
-    details: { path: 'cluster.servers' },
-  });
 });
 
 test('a run is too long for a script by what leads to the shown branch, and not by what was left', async () => {

@@ -1,6 +1,6 @@
 import { bisectLeft, rollup } from 'd3-array';
-import type { Action, Scenario } from '../../../analysis/index.js';
-import { Cluster, RaftError, type ScriptStep } from '../../../engine.js';
+import type { Action, Scenario } from '../../analysis/index.js';
+import { Cluster, RaftError, type ScriptStep } from '../../engine.js';
 import {
   type AuthorMark,
   actionsOf,
@@ -10,7 +10,7 @@ import {
   readSavedRun,
   type Take,
   timeOf,
-} from '../../../store/author-marks.js';
+} from '../../store/author-marks.js';
 import { findDivergence } from './divergence.js';
 
 /** The resolution of simulated time. */
@@ -48,7 +48,7 @@ export async function write({ saved, marks }: Take, { cutsScript = false } = {})
     const scenario = { ...(before.length < original.length ? cut : run.scenario), script };
     cluster.seek(headStep);
     const divergenceMs = await findDivergence(cluster, scenario, atMs).catch((error: unknown) => {
-      // A scenario that the engine refuses can still be edited. Whoever opens it reports the error.
+      // Whoever opens a scenario that the engine refuses reports the error.
       if (error instanceof RaftError) return null;
       throw error;
     });
