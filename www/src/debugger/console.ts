@@ -7,6 +7,7 @@ import * as is from '../engine/arguments.js';
 import type { Consistency } from '../engine/client.js';
 import type { DeliveryOptions } from '../engine/cluster.js';
 import type { MessageRef } from '../engine/references.js';
+import { waitingError } from '../engine/waiting/reasons.js';
 import {
   type ActOutcome,
   type Cluster,
@@ -123,7 +124,7 @@ export interface RaftConsole {
    * In an idle cluster, it gives up after two election timeouts.
    */
   nextChange(): RaftEvent[];
-  /** Runs for `ms` of simulated time, or until a breakpoint is hit, for at most 1,000,000 steps. Returns the events. */
+  /** Runs for `ms` of simulated time, or until a breakpoint is hit. Returns the events. After 1,000,000 steps, it throws `timedOut`. */
   run(ms: number): RaftEvent[];
   /**
    * Prints and returns the chain of causes of an event, which ends with the event. Without one, it explains the current step. If a
@@ -325,11 +326,10 @@ export function createConsole(target: DebugTarget): RaftConsole {
         // The hit must not stop the player the next time.
         breakpoints().take();
         const { timeMs } = cluster().frame().header;
-        if (steps === MAX_STEPS && timeMs < until)
-          console.warn(
-            '%s',
-            `Stopped at ${timeMs} ms, before ${until} ms: one call executes at most ${MAX_STEPS} steps.`,
-          );
+        if (steps < MAX_STEPS) return;
+        target.refresh();
+        const call = `raft.run(${Number((until - timeMs).toFixed(3))})`;
+        throw waitingError('timeTakesTooManySteps', { ms: timeMs, steps, call });
       });
     },
     why(...given) {

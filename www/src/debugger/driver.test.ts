@@ -303,12 +303,11 @@ test('the errors for too long a time name one limit, and keep their codes', asyn
     );
 });
 
-test('a call that stops at its limit of steps warns', { tags: 'full' }, async () => {
+test('a call that stops at its limit of steps throws, and says how to go on', { tags: 'full' }, async () => {
   const { cluster, raft } = await start();
   raft.manual(false);
-  raft.tick(1e8);
-  expect(warnings).toEqual([
-    expect.stringContaining(`Stopped at ${cluster.frame().header.timeMs} ms, before`),
-    expect.stringContaining('only the last 100000 of'),
-  ]);
+  expect(() => raft.tick(1e8)).toThrow(
+    expect.objectContaining({ code: 'timedOut', message: expect.stringMatching(/call raft\.run\([\d.]+\) to go on/) }),
+  );
+  expect(cluster.frame().header.step).toBeGreaterThanOrEqual(1_000_000);
 });

@@ -141,6 +141,16 @@ describe('lists', () => {
   });
 });
 
+test('an hour of nine servers passes, or says how to go on', { tags: 'full' }, async () => {
+  const cluster = await led({ servers: 9 });
+  expect(cluster.advance(3_600_000, { maxSteps: 0 })).toBe(0);
+  expect(() => cluster.advance(3_600_000)).toThrow(
+    expect.objectContaining({ code: 'timedOut', message: expect.stringContaining('call advanceTo(3600000)') }),
+  );
+  cluster.advanceTo(3_600_000);
+  expect(cluster.view().timeMs).toBe(3_600_000);
+});
+
 describe('an extra argument', () => {
   test.for([
     ['drop', [1, 3], 'drop({ from: 1, to: 3 })'],

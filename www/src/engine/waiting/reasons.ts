@@ -1,6 +1,6 @@
 import { errorsOf } from '../error.js';
 
-/** The errors of `submit` and `waitFor`. They stand apart from the engine's others, which a recorded figure downloads too. */
+/** The errors of `submit`, `waitFor` and `advance`. They stand apart from the engine's others, which a recorded figure downloads too. */
 export const WAITING = {
   submitWithoutLeader: ['refused', 'there is no running leader: first call waitFor(() => cluster.leader())'],
   notAGoal: ['invalidArgument', 'goal must be a function, a condition or the result of submit(), got {got}'],
@@ -18,6 +18,10 @@ export const WAITING = {
     'the goal was not reached within {ms} ms, and messages are held ({count}): deliver them with deliver() or deliverAll()',
   ],
   goalTakesTooManySteps: ['timedOut', 'the goal was not reached within {steps} steps: call waitFor() again to go on'],
+  timeTakesTooManySteps: [
+    'timedOut',
+    'the run stopped at {ms} ms, because one call executes at most {steps} steps: call {call} to go on',
+  ],
   submissionNeedsDeliveries: [
     'timedOut',
     'entry {index} cannot complete without a delivery, and waitFor() delivers no held message: call deliverAll() first',
