@@ -8,6 +8,7 @@ import { expect, test } from 'vitest';
 import { dist } from '../../../tools/scripts/build/paths.mjs';
 import { filesOf } from '../../../tools/scripts/checks/first-load.mjs';
 import { recordFigure, toDataUrl } from '../../src/publish/record-figure.js';
+import { sourceKey } from '../../src/scenario/recorded/figure-file.js';
 import { drawn } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 
@@ -233,4 +234,16 @@ test('if the engine cannot be loaded, the recorded run stays', async () => {
   await expect(figure.evaluate((it: Figure) => it.live())).resolves.toBe(false);
   await expect(goTo(figure, 2)).resolves.toBe(true);
   await expect.poll(events).toEqual(['ready', 'error loadFailed']);
+});
+
+test('a figure plays its recorded run, and goes live, although its text is now an error', async () => {
+  const run = JSON.parse(await recordFigure({ source: TEXT }));
+  const source = 'servers 3\nelect S1\n> A caption that was\n> wrapped.';
+  run.figure.source = sourceKey({ text: source });
+  const { figure, events } = await open(
+    `source="${source}" recorded="${await toDataUrl(JSON.stringify(run))}" ${SHOW}`,
+  );
+  await expect.poll(() => captions(figure)).toEqual(['S1 leads.', 'S1 is down.']);
+  await expect(figure.evaluate((it: Figure) => it.live())).resolves.toBe(true);
+  await expect.poll(async () => (await events()).join()).not.toContain('error');
 });

@@ -39,6 +39,11 @@ const PARTIAL = 'cut S4 S1; cut S4 S3; cut S4 S5; cut S5 S3; cut S5 S2';
 
 test.each<[string, string[], RegExp]>([
   [THREE, ['add S4'], /^S4 has a vote now\. A write now needs 3 of 4 voters\.$/],
+  [THREE, ['add S4 at once'], /^S4 has a vote now\. A write now needs 3 of 4 voters\.$/],
+  [THREE, ['add S4 at once', 'add S4 at once'], /^Nothing changed\./],
+  [THREE, ['crash S3 S4; add S4 at once'], /^Only 2 of 4 voters are up/],
+  [THREE, ['crash S2; remove S3', 'add S4 at once'], /^The leader refused, because an earlier change/],
+  [THREE, ['add S4 at once', 'crash S5; add S5'], /^A new server gets a vote only once it has caught up\./],
   [THREE, ['add S4 as learner'], /^S4 gets a copy of the log, and has no vote yet\.$/],
   [THREE, ['add S4 as learner', 'write x = 1'], /^Write x = 1: confirmed\. 3 of 3 voters have a copy\.$/],
   [THREE, ['add S4', 'add S4'], /^Nothing changed\. S1 still leads, and reaches 4 of 4 voters\.$/],

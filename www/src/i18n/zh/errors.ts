@@ -16,8 +16,8 @@ export function chineseError({ code, message, details, reason = '', args = {} }:
     return `${field} ${said}${instead}${hint(suggestion)}`.trimStart();
   }
   if (!Object.hasOwn(REASONS, reason)) return Object.hasOwn(CODES, code) ? `${CODES[code]}：${message}` : message;
-  // Where there is a line, the path starts with it: `line 3: :value`.
-  const place = line === undefined ? [path] : [`第 ${line} 行`, path.slice(`line ${line}: `.length)];
+  // Where there is a line, the path may start with it: `line 3: :value`.
+  const place = line === undefined ? [path] : [`第 ${line} 行`, path.replace(/^line \d+(: |$)/, '')];
   const said =
     reason === 'requestRefused' && refusal
       ? `S${args.server}：${chineseRefusal(refusal)}${args.call ? `；请先调用 ${args.call}` : ''}`
@@ -25,11 +25,12 @@ export function chineseError({ code, message, details, reason = '', args = {} }:
           name === 'known' ? args.known?.replaceAll(', ', '、') : args[name],
         );
   const isOfElection = reason === 'cannotWin' || reason === 'nobodyWins';
+  const restart = args.restart ? `；请在这一行之前写：restart ${args.restart}` : '';
   const upgrade =
     isOfElection && args.version ? `；如果这段文本在旧版本中能运行，可加一行 "version ${args.version}"` : '';
   const side = args.comparedRule ? `（规则 ${args.comparedRule} ${args.side === 'on' ? '开启' : '关闭'}时）` : '';
   const advice = side + hint(`"${suggestion}"`) + upgrade;
-  return [...place.filter(Boolean), withServerNames(said, Object(details).names) + advice].join('：');
+  return [...place.filter(Boolean), withServerNames(said + restart, Object(details).names) + advice].join('：');
 }
 
 /** The meaning of each error code. */

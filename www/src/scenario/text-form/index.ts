@@ -4,7 +4,7 @@ import { RaftError } from '../../engine/error.js';
 import { withServerNames } from '../../engine/failure.js';
 import type { RuleName } from '../../engine.js';
 import { type Compiled, Compiler } from './compiler/compile.js';
-import { FIRST_VERSION } from './compiler/versions.js';
+import { withRemedies } from './compiler/remedies.js';
 import { outline } from './outline.js';
 import { ruleWord } from './parser/line.js';
 import type { Script, Statement } from './script.js';
@@ -46,18 +46,10 @@ async function compileSide(script: Script): Promise<Compiled> {
   try {
     return await new Compiler(script).run();
   } catch (thrown) {
-    const error = thrown instanceof RaftError ? withSide(withVersionHint(thrown, script), script) : thrown;
+    const error = thrown instanceof RaftError ? withSide(await withRemedies(thrown, script), script) : thrown;
     if (!names || !(error instanceof RaftError)) throw error;
     const details = { ...Object(error.details), names };
     details.word &&= withServerNames(details.word, names);
     throw new RaftError(error.code, withServerNames(error.message, names), details, error);
   }
-}
-
-/** An election can end differently in the first version, so its error says how to choose that. Translations use `args.version`. */
-function withVersionHint(error: RaftError, { settings }: Script): RaftError {
-  if (settings.version !== undefined || (error.reason !== 'cannotWin' && error.reason !== 'nobodyWins')) return error;
-  const message = `${error.message}; a text that worked in an earlier release may need the line "version ${FIRST_VERSION}"`;
-  const args = { ...error.args, version: String(FIRST_VERSION) };
-  return new RaftError(error.code, message, error.details, { reason: error.reason, args });
 }

@@ -395,7 +395,7 @@ describe('given logs', () => {
 
   test.each([
     ['elect S1; > a', 'logs'],
-    ['rule no-op off; wait 1s; highlight S1; > a; > b; rest 2; timeouts 1s 2s; title Repair; # heal', 'logs'],
+    ['rule no-op off; wait 1s; highlight S1; > a.; > b; rest 2; timeouts 1s 2s; title Repair; # heal', 'logs'],
     ['Timeout：S1; 》 #1', 'logs'],
     ['servers 3; seed 2; rule no-op off; highlight #1; > a', '1'],
     ['> a; elect S1; > b', '1'],

@@ -26,6 +26,10 @@ test.for<[wrong: string, reason: string, meant: string, line?: number]>([
   ['write x = 1 as "bob', 'strayQuote', 'write x = 1 as "bob"'],
   ['append order #12', 'hashWord', 'append "order #12"'],
   ['append tag #raft to S1', 'hashWord', 'append "tag #raft" to S1'],
+  ['append move x to 2', 'clauseInLabel', 'append "move x to 2"'],
+  ['append move x to 2', 'clauseInLabel', 'append move x to S2'],
+  ['append stop at 3 as bob nowait', 'clauseInLabel', 'append "stop at 3" as bob nowait'],
+  ['append move x from S1 to S2', 'clauseInLabel', 'append "move x from S1" to S2'],
   ['write k = v #2', 'hashWord', 'write k = "v #2"'],
   ['write color = #fff', 'hashWord', 'write color = "#fff"'],
   ['write k = 1.', 'finalFullStop', 'write k = "1."'],
@@ -58,6 +62,7 @@ test.for<[wrong: string, reason: string, meant: string, line?: number]>([
 });
 
 test.for<[text: string, reason: string, line: number, advice: string]>([
+  ['servers A B C / append move x to 2', 'clauseInLabel', 2, 'append move x to B'],
   ['write x+=1', 'notAnAssignment', 1, '"+="'],
   ['write x = [1', 'openBracket', 1, '"[1"'],
   ['button "Write": write x = "abc', 'strayQuote', 1, 'write x = "abc"'],
@@ -97,5 +102,6 @@ test.for([
 test('quotes keep a literal meaning', () => {
   expect(parse('logs "112" | "112"').statements).toMatchObject([{ logs: [{ terms: [112] }, { terms: [112] }] }]);
   expect(parse('servers "S1-S3"\nchange "then" "heal"').settings.names).toEqual(['S1-S3', 'then', 'heal']);
+  expect(parse('append "move x" to 2').statements).toMatchObject([{ key: 'move x', server: 2 }]);
   expect(parse('note S2: S1 is my leader').statements).toMatchObject([{ text: 'S2', note: 'S1 is my leader' }]);
 });

@@ -73,7 +73,7 @@ test.each([
     /S4 要先以 Learner/,
   ],
   ['servers 3; elect S1; isolate S1; add S4 nowait', 'learnerUncommitted', /reaches no majority/, /多数派/],
-  ['servers 3; elect S1; crash S4; add S4', 'learnerBehind', /S4 cannot become a voter/, /S4.*追上/],
+  ['servers 3; elect S1; crash S4; add S4', 'learnerStopped', /S4 cannot become a voter/, /S4 已停止/],
   [
     'servers A B; elect A; add C as learner; isolate C; write x = 1; wait 4s; promote C',
     'learnerBehind',

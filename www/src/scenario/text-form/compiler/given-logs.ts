@@ -1,21 +1,31 @@
 // Compiles given logs to the history that leads to them (docs/course/logs.md).
 
-import type { RaftError } from '../../../engine/error.js';
+import { RaftError } from '../../../engine/error.js';
 import { arriving } from '../../../engine/loading/module.js';
-import type { RuleName, ScriptStep } from '../../../engine.js';
+import type { RuleName, Scenario, ScriptStep } from '../../../engine.js';
 import type { Impossibility } from '../../../workshop.js';
+import { outline } from '../outline.js';
 import { inLine } from '../parser/line.js';
 import { textError } from '../reasons.js';
-import type { Statement } from '../script.js';
+import type { Json, Script, Statement } from '../script.js';
 import { ROUND_TRIP_MS } from '../timing.js';
-import { range, type ScriptDraft } from './draft.js';
+import { range, ScriptDraft } from './draft.js';
 
 /** The limits of the analysis. */
 const LIMITS = { servers: 7, entries: 16 };
 
+interface History {
+  scenario: Scenario;
+  withoutNoOp: boolean;
+}
+
 /** Adds the history. */
-export async function giveLogs(draft: ScriptDraft, lines: Extract<Statement, { type: 'log' }>[]): Promise<void> {
-  const { servers, rules = {} } = draft.scenario.cluster;
+export async function giveLogs(
+  draft: ScriptDraft,
+  lines: Extract<Statement, { type: 'log' }>[],
+  script: Script,
+): Promise<void> {
+  const { servers } = draft.scenario.cluster;
   const given = new Map<number, { terms: number[]; line: number }>();
   for (const { logs, line } of lines) {
     draft.line = line;
@@ -36,8 +46,21 @@ export async function giveLogs(draft: ScriptDraft, lines: Extract<Statement, { t
     throw inLine(given.get(server ?? 0)?.line ?? draft.line, error);
   }
 
+  const { history } = reachability;
+  if (!(await addHistory(draft, history))) {
+    const { cluster } = script.settings;
+    const settings = (await settingsInTheWay(script, history)).join(', ');
+    if (!cluster || !settings) throw draft.error(textError('logsUndecided', {}));
+    throw inLine(cluster.line, textError('logsWithSettings', { settings }));
+  }
+  // Each AppendEntries has one entry, and a leader may have to go back through every index.
+  draft.repairMs = ROUND_TRIP_MS * Math.max(...logs.map((terms) => terms.length));
+}
+
+/** Returns whether the history leads to its logs in the draft's cluster. */
+function addHistory(draft: ScriptDraft, { scenario, withoutNoOp }: History): Promise<boolean> {
+  const { rules = {} } = draft.scenario.cluster;
   // The history needs every rule on, but for these. Without vote-stickiness, it does not need its clock jumps either.
-  const { scenario, withoutNoOp } = reachability.history;
   const needed: Partial<Record<RuleName, boolean>> = { noOp: !withoutNoOp, checkQuorum: false, voteStickiness: false };
   const switched = (Object.keys({ ...rules, ...needed }) as RuleName[]).filter(
     (rule) => (rules[rule] ?? true) !== (needed[rule] ?? true),
@@ -47,10 +70,28 @@ export async function giveLogs(draft: ScriptDraft, lines: Extract<Statement, { t
   const history = scenario.script
     .filter((step) => step.do?.type !== 'jumpClock')
     .map(({ caption: _, expect, ...step }): ScriptStep => (expect ? { when: expect, withinMs: 1 } : step));
-  if (!(await draft.addIfPossible([...setRules(needed), ...history, ...setRules(rules)])))
-    throw draft.error(textError('logsUndecided', {}));
-  // Each AppendEntries has one entry, and a leader may have to go back through every index.
-  draft.repairMs = ROUND_TRIP_MS * Math.max(...logs.map((terms) => terms.length));
+  return draft.addIfPossible([...setRules(needed), ...history, ...setRules(rules)]);
+}
+
+/** The settings of the `cluster` line that the history fails with, such as `options.compactEvery`. They are tried one by one. */
+async function settingsInTheWay(script: Script, history: History): Promise<string[]> {
+  const worksWith = (json: Json) => {
+    const draft = new ScriptDraft(outline({ ...script, settings: { ...script.settings, cluster: { json, line: 1 } } }));
+    // A setting may be invalid without one that has been left out.
+    return addHistory(draft, history).catch((error) => (error instanceof RaftError ? false : Promise.reject(error)));
+  };
+  let kept: Json = {};
+  if (!(await worksWith(kept))) return [];
+  const inTheWay: string[] = [];
+  for (const [group, value] of Object.entries(script.settings.cluster?.json ?? {})) {
+    const fields = Object(value) === value ? Object.entries(value as Json) : [undefined];
+    for (const field of fields) {
+      const more = { ...kept, [group]: field ? { ...Object(kept[group]), [field[0]]: field[1] } : value };
+      if (await worksWith(more)) kept = more;
+      else inTheWay.push(field ? `${group}.${field[0]}` : group);
+    }
+  }
+  return inTheWay;
 }
 
 /** The error, and the server whose line shows the cause. */

@@ -26,7 +26,7 @@ test('a server that lacks a committed write cannot be elected, and the error nam
 });
 
 test.for([
-  ['crash S1 S2 S3\nwait for leader', true],
+  ['crash S1 S2 S3\nwait for leader', false],
   ['version 5\nisolate S1\nelect S1', false],
   ['crash S1\nelect S1', false],
 ] as const)('the error of %j mentions version 2: %s', async ([text, isMentioned]) => {
