@@ -166,9 +166,7 @@ test('one visit stores the lessons and the engine, and the rest is stored when a
   const host = await startStaticHost({ 'Content-Security-Policy': POLICY });
   const { page, problems } = await install(host);
   expect(
-    host.requests.filter((path) =>
-      /\.map$|raft_debug|^docs\/|code-editor|codemirror|film-|meta-tags-/.test(path),
-    ),
+    host.requests.filter((path) => /\.map$|raft_debug|^docs\/|code-editor|codemirror|film-|meta-tags-/.test(path)),
   ).toEqual([]);
   host.isUp = false;
   await page.goto(`${host.url}learn/async-primary.html`);
