@@ -10,6 +10,7 @@ use crate::check::consistency::Level;
 use crate::check::invariants::Invariant;
 use crate::check::metrics::MetricName;
 use crate::model::action::KindName;
+use crate::model::event::Event;
 use crate::model::rules::RuleName;
 use crate::model::values::{Form, STATES};
 use crate::model::wording::{CATALOG, Row, Shape, Table};
@@ -131,6 +132,11 @@ fn names() -> String {
     for (doc, name, list) in [
         ("The rules that can be switched off.", "RULE_NAMES", json(RuleName::ALL)),
         ("The kinds of message.", "MESSAGE_KINDS", json(&raft_core::MessageKind::ALL.map(KindName::from))),
+        (
+            "The kinds of event that stop a server, replace its disk or start it again.",
+            "FAULT_EVENTS",
+            json(&Event::FAULTS),
+        ),
         ("Levels of consistency, from strong to weak. The first implies all others.", "LEVELS", json(&Level::ALL)),
     ] {
         _ = writeln!(out, "\n/** {doc} */\nexport const {name} = {list} as const;");

@@ -235,6 +235,7 @@ impl RecordedRun {
         // §4.2.3).
         let leader_inside = |world: &World| {
             let inside = || world.nodes().filter(|node| is_inside(node.id().0));
+            // Not `World::leader`, which may be one of the outsiders.
             let leader = inside().filter(|node| node.role().is_leader()).max_by_key(|node| node.current_term())?;
             let mut voters = inside().filter(|node| leader.configuration().is_voter(node.id()));
             voters

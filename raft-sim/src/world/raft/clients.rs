@@ -59,6 +59,7 @@ impl World {
     }
 
     /// The server that a client ends up at: it asks one after the other and follows hints.
+    /// With two leaders that may not be the latest, and stored runs depend on it.
     pub(super) fn leader_for_clients(&mut self) -> Option<NodeId> {
         let is_leader = |id: &NodeId| {
             let server = self.server(*id);

@@ -28,6 +28,7 @@ impl Condition {
                     Some(server) => node(*server).is_some_and(|node| node.commit_index() >= index),
                     None => world.committed_by_majority() >= index,
                 };
+                // A stored condition names an entry only by its position.
                 let has_term = |term: u64| {
                     world.nodes().any(|node| {
                         server.is_none_or(|server| node.id() == NodeId(server))

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { play, runOf, stepOf, storeWith } from '../../../testing/sandbox-store.js';
 import { NO_FACTS } from '../../analysis/ring-facts.js';
-import { type Action, Cluster } from '../../engine.js';
+import { type Action, Cluster, MEMBER } from '../../engine.js';
 import { en as english } from '../../i18n/en/index.js';
 import { withPanelWords } from '../../i18n/index.js';
 import { zh as chinese } from '../../i18n/zh/index.js';
@@ -217,6 +217,15 @@ test('with two leaders, the methods and the menus ask the one that leader() retu
   // Stored runs depend on where `act` sends a request.
   run.act({ type: 'changeMembership', addLearner: 4 });
   expect(run.inspect(1).configuration.learners).toEqual([4]);
+});
+
+test('the frame has the members of the server that leader() returns', async () => {
+  const store = await twoClusters(3);
+  const run = runOf(store);
+  const voters = () => run.frame().servers.flatMap(({ id, member }) => (member & MEMBER.voter ? id : []));
+  expect([run.leader(), voters()]).toEqual([1, [1, 2, 3]]);
+  run.pause(1);
+  expect([run.leader(), voters()]).toEqual([3, [3]]);
 });
 
 test('Reconnect is one move, with one sentence and one Undo', async () => {
