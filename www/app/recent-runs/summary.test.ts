@@ -39,7 +39,7 @@ test('a row names a scenario by its title, and a cluster by its size', () => {
 });
 
 test('a forced recovery does not hide the servers that it left out, and Reconnect is one action', async () => {
-  const cluster = await Cluster.create({ servers: 4, spares: 2 });
+  const cluster = await Cluster.create({ servers: 4, spares: 2, seed: 1 });
   cluster.advance(1_000);
   cluster.force([1, 2]);
   for (const action of reconnection(3, 6)) cluster.act(action);

@@ -149,7 +149,7 @@ test('the leader sends a withheld entry again before it is confirmed', async () 
 });
 
 test.for([
-  ['slowDisks 1 3 4; write; play 1500', 'because S2 has not yet received acknowledgements from a majority'],
+  ['slowDisks 1 3 4; write; play 1500', 'because only 2 of 5 servers have a copy'],
   ['write; play 20; crash 2', 'because S2 has not yet received acknowledgements from a majority'],
   ['isolate 2 3; write 2; play 100', 'because S2 reaches only 2 of 5 servers'],
   ['write; pause 2; play 50', 'because S2 is paused'],

@@ -209,7 +209,7 @@ test('a lost message ends between the lane of its receiver and the one before it
 });
 
 test('a wipe has a mark of its own, and the lane goes on in term 0', async () => {
-  const cluster = await Cluster.create({ servers: 3 });
+  const cluster = await Cluster.create({ servers: 3, seed: 1 });
   cluster.timeout(1);
   cluster.advance(100);
   cluster.partition([[2], [1, 3]]);
