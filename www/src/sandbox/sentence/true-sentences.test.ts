@@ -164,6 +164,38 @@ const SLOW_FOLLOWER: Move[] = [
   (session) => session.write(session.pickLeader()),
 ];
 
+const snapshotKeeping =
+  (choose: (session: Session) => number, keep?: number): Move =>
+  (session) =>
+    session.act({ type: 'snapshot', server: choose(session), keep: keep ?? session.random.pick([1, 2, 5]) });
+const slowRestore =
+  (choose: (session: Session) => number, ms?: number): Move =>
+  (session) =>
+    session.act({ type: 'setRestoreLatency', server: choose(session), ms: ms ?? session.random.pick([0, 300, 3_000]) });
+
+/** With kept entries and slow restores among the other moves. */
+const SNAPSHOT_DECK: Move[] = [
+  ...DECK,
+  ...[anyLeader, anyLeader, anyLeader, anyServer].flatMap((choose) => [
+    snapshotKeeping(choose),
+    slowRestore(anyServer),
+  ]),
+];
+
+/** A follower returns, and the leader compacts past the snapshot that it is restoring. */
+function outrunRestore(session: Session): Move[] {
+  const follower = session.pick((id) => !session.now.leaders.includes(id));
+  const write: Move = () => session.write(session.pickLeader());
+  const compact = [write, write, snapshotKeeping(anyLeader, 1)];
+  return [
+    slowRestore(() => follower, 5_000),
+    onServer('crash', () => follower),
+    ...compact,
+    onServer('restart', () => follower),
+    ...compact,
+  ];
+}
+
 const idsIn = (text = ''): number[] => [...text.matchAll(/S(\d+)/g)].map(([, id]) => Number(id));
 const idIn = (text = ''): number => idsIn(text)[0] ?? 0;
 const setOf = (noun = ''): VoterSet => (noun.startsWith('old') ? 'old' : 'voters');
@@ -182,6 +214,26 @@ function isCopyCount(session: Session, have: number, total: number, noun?: strin
 }
 
 const nobodyCommits = ({ now }: Session): boolean => !now.leaders.some((id) => now.hasFollowers(id));
+
+/** The server has a snapshot that its state machine lacks. */
+function isRestoring({ now }: Session, id: number): boolean {
+  const { status, snapshot, lastApplied } = now.view(id);
+  return status === 'up' && lastApplied < (snapshot?.lastIncludedIndex ?? 0);
+}
+
+/** The indexes of the entries that a server can send. */
+function sendable({ run }: Session, id: number): number[] {
+  const { retained, entries } = run.log(id);
+  return [...retained, ...entries].map(({ index }) => index);
+}
+
+/** Whether `leader` has compacted the entry after the snapshot that `follower` is restoring, and has not kept it. */
+function isOutrun(session: Session, follower?: string, leader?: string, index?: string): boolean {
+  const lastIncluded = (name?: string) => session.run.log(idIn(name)).lastIncludedIndex;
+  const next = lastIncluded(follower) + 1;
+  const isGone = next <= lastIncluded(leader) && !sendable(session, idIn(leader)).includes(next);
+  return isRestoring(session, idIn(follower)) && next === Number(index) && isGone;
+}
 
 const VOTERS = '((?:old |new )?(?:server|voter))s?';
 const NAMES = '(S\\d+(?:(?:, | and )S\\d+)*)';
@@ -211,11 +263,11 @@ const CLAIMS: Record<string, [pattern: string, isTrue: Check]> = {
       }),
   ],
   lostWrite: [
-    '(?:lost|lacks a confirmed write|lacks confirmed writes): (k\\d+)',
-    (session, key) => {
+    '(?:lost|(S\\d+) is the new leader, but lacks (?:a confirmed write|confirmed writes)): (k\\d+)',
+    (session, leader, key) => {
       const write = session.writes.find((one) => one.key === key) as Write;
-      const working = session.now.leaders.filter((id) => session.now.hasFollowers(id));
-      return session.isConfirmed(write) && count(session.copies(working, write), 'onDisk', 'inMemory') === 0;
+      const lacking = leader ? idsIn(leader) : session.now.leaders.filter((id) => session.now.hasFollowers(id));
+      return session.isConfirmed(write) && count(session.copies(lacking, write), 'onDisk', 'inMemory') === 0;
     },
   ],
   reaches: [
@@ -300,6 +352,30 @@ const CLAIMS: Record<string, [pattern: string, isTrue: Check]> = {
     ({ run }, leader, follower) =>
       run.frame().progress(idIn(leader), idIn(follower)).matchIndex <= run.log(idIn(follower)).lastIndex,
   ],
+  keeps: [
+    '(S\\d+) takes a snapshot, but keeps entr(?:y|ies) (\\d+)(?: to (\\d+))?',
+    ({ run }, name, first, last = first) => {
+      const { retained } = run.log(idIn(name));
+      return retained[0]?.index === Number(first) && retained.at(-1)?.index === Number(last);
+    },
+  ],
+  restoring: [
+    `${NAMES} (?:(?:is|are) (?:still )?|\\()restoring`,
+    (session, names) => isRestoring(session, idsIn(names).at(-1) ?? 0),
+  ],
+  needsNextEntry: [
+    '(S\\d+) needs entry (\\d+) next, which (S\\d+) has discarded',
+    (session, follower, index, leader) => isOutrun(session, follower, leader, index),
+  ],
+  needsAnotherSnapshot: [
+    '(S\\d+) has already discarded entry (\\d+), so (S\\d+) will need another',
+    (session, leader, index, follower) => isOutrun(session, follower, leader, index),
+  ],
+  onlySnapshot: [
+    `${NAMES} lacks? entries that are no longer in the log, so (S\\d+)`,
+    (session, names, leader) =>
+      idsIn(names).every((id) => !sendable(session, idIn(leader)).includes(session.run.log(id).lastIndex + 1)),
+  ],
   idle: [
     '(S\\d+) is the leader of term \\d+, and all its entries are committed',
     ({ now }, name) => now.leaders.every((id) => id === idIn(name)),
@@ -350,15 +426,16 @@ function tryMove(session: Session, move: Move): boolean {
   return session.run.frame().header.step > step;
 }
 
-async function playSession(seed: number, report: Report): Promise<void> {
+async function playSession(seed: number, report: Report, hasSnapshots = false): Promise<void> {
   const run = await openCluster({ servers: seed % 2 ? 3 : 5, seed, ...(seed % 3 > 0 && { preset: 'paper' }) });
   run.advance(600);
   const session = new Session(run, seed);
-  const opening = seed % 5 > 0 ? splitInTwo(session) : SLOW_FOLLOWER;
+  const opening = hasSnapshots ? outrunRestore(session) : seed % 5 > 0 ? splitInTwo(session) : SLOW_FOLLOWER;
+  const deck = hasSnapshots ? SNAPSHOT_DECK : DECK;
   for (let i = 0; i < opening.length + MOVES_PER_SESSION; i++) {
     const had = session.writes.map((write) => session.copies(session.now.ids, write));
     session.before = session.now;
-    if (!tryMove(session, opening[i] ?? session.random.pick(DECK))) continue;
+    if (!tryMove(session, opening[i] ?? session.random.pick(deck))) continue;
     const isHasty = i >= opening.length && session.random.chance(0.3);
     for (const ms of isHasty ? WAITS_MS.slice(0, 2) : WAITS_MS) {
       play(session.store, ms);
@@ -377,6 +454,7 @@ async function playSession(seed: number, report: Report): Promise<void> {
 test('no sentence about copies, voters or majorities is false', { tags: 'full' }, async () => {
   const report: Report = { texts: 0, claims: [], falsehoods: [] };
   for (const seed of sized({ ci: seedsUpTo(6), full: seedsUpTo(60) })) await playSession(seed, report);
+  for (const seed of sized({ ci: seedsUpTo(2), full: seedsUpTo(20) })) await playSession(seed, report, true);
   expect(report.falsehoods).toEqual([]);
   // A reworded sentence must not escape its check.
   expect(Object.keys(CLAIMS).filter((name) => !report.claims.includes(name))).toEqual([]);
