@@ -1,6 +1,7 @@
 // How the views draw entries that are kept beside a snapshot, and a snapshot that is being restored. Semicolons separate lines.
 
 import { expect, test } from 'vitest';
+import { snapshotProgress } from '../ui/cluster/facts.js';
 import type { Mark } from '../ui/graphics/marks.js';
 import { measure } from '../ui/graphics/text.js';
 import type { Language } from '../util/language.js';
@@ -48,6 +49,10 @@ test('kept entries stay in their columns, and the legend and the text alternativ
         'in the snapshot, and still kept',
       ]),
     );
+  const onPhone = drawRows(scene, { width: 380, palette: LIGHT });
+  expect(textsOf(onPhone.marks)).toEqual(
+    expect.arrayContaining(['known committed', 'in the snapshot, and still kept']),
+  );
   expect(cellsIn(scene, 1)).toBe('[1-2] a=2_ a=3_|');
   expect(rowsOf(scene).alternative).toContain('snapshot through 4, term 1, keeps 3 to 4');
   expect(drawLogs(scene, 650, true).alternative).toContain('snapshot through 4, keeps 3 to 4');
@@ -105,6 +110,20 @@ test.for([
   expect(textsOf(rowsOf(scene).marks).filter((text) => text === 'a=3')).toHaveLength(2);
   expect(cellsIn(scene, 3)).toBe('[1-4]|');
 });
+
+test('a highlight says which snapshot is being restored', async () => {
+  expect(rowsOf(await sceneOf(`${RESTORING}; highlight snapshot`)).alternative).toContain(
+    'Snapshot of S3 (index 4, term 1): being restored',
+  );
+});
+
+test.for(['', '; wait until S3 has restored'])(
+  'a follower does not receive the snapshot that it has%s',
+  async (lines) => {
+    const { run } = await sceneOf(`${RESTORING}; write a = 4; snapshot S1${lines}`);
+    expect(snapshotProgress(run.frame(), 3)).toBeNull();
+  },
+);
 
 test('a sequence diagram tells what is kept, and when a restore starts and ends', async () => {
   const scene = await sceneOf(`show sequence; ${RESTORING}; wait until S3 has restored`);

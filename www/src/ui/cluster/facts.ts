@@ -3,7 +3,7 @@ import { emptyChunksIn } from '../../analysis/cluster/empty-chunks.js';
 import { type ClusterMembership, drawnServers } from '../../analysis/cluster/membership.js';
 import type { Frame, ViolationView } from '../../analysis/index.js';
 import type { ClientFact, LinkQualities } from '../../analysis/ring-facts.js';
-import { isRestoring, ROLE, STATUS } from '../../engine/frame.js';
+import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run, RunState } from '../../engine/run.js';
 import type { GivenLogs } from '../../scenario/given-logs.js';
 import { displayOf } from '../../scenario/presentation/display.js';
@@ -122,15 +122,16 @@ export function findPartitionGroups(frame: Frame, membership?: ClusterMembership
 /**
  * The fraction of its snapshot that a leader has sent to a server. It is `null` if no leader is sending one, if the
  * link is cut and no chunk has got through, or if the server has already installed it and the leader does not know that
- * yet. A server that is restoring a snapshot receives no other.
+ * yet.
  */
 export function snapshotProgress(frame: Frame, to: number): number | null {
   const receiver = frame.servers[to - 1];
-  if (receiver && isRestoring(receiver)) return null;
   for (const { id, role, status, term, lastIncludedIndex } of frame.servers) {
     if (role !== ROLE.leader || status !== STATUS.up || !receiver || receiver.lastIncludedIndex >= lastIncludedIndex)
       continue;
-    const { state, snapshotSent, snapshotTotal } = frame.progress(id, to);
+    const { state, nextIndex, snapshotSent, snapshotTotal } = frame.progress(id, to);
+    // During a transfer, nextIndex follows the snapshot that is sent, which may be older than the leader's latest.
+    if (receiver.lastIncludedIndex >= nextIndex - 1) continue;
     const hasChunks = snapshotSent > 0 && receiver.term === term;
     if (frame.cut(id, to) && !hasChunks) continue;
     if (state === SENDING_SNAPSHOT) return snapshotSent / Math.max(1, snapshotTotal);
