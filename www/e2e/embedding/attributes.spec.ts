@@ -148,3 +148,9 @@ test('Play stops at the last caption, although a server goes on to campaign', as
   );
   await expect(stepsAfter).resolves.toBe(0);
 });
+
+test('an element that names the former tab `author` opens at Inspect', async () => {
+  const page = await post(element('controls="full" layout="lab" tab="author" servers="3"'));
+  await page.getByRole('tab', { name: 'Inspect', selected: true }).waitFor();
+  await expect.poll(() => heard(page)).toEqual(['ready']);
+});
