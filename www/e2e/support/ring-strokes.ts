@@ -39,7 +39,8 @@ export async function ringStrokes(figure: Locator): Promise<Stroke[]> {
       // A figure's timer is a circle with one dash, and a gap of its circumference.
       const isDashedTimer = (dash[1] ?? 0) > 50;
       const look = `${stroke}, width ${strokeWidth}, opacity ${(strokeOpacity * opacity).toFixed(2)}, dash [${isDashedTimer ? '' : dash}]`;
-      if (isDashedTimer && dash[0] === 0) return [];
+      const isExpiredTimer = isDashedTimer ? dash[0] === 0 : /a[^a]* 0 1 0 0$/.test(d);
+      if (isExpiredTimer) return [];
       if (isDashedTimer) return { look, edges: [left, top] };
       const [, x = 0, y = 0, radius] = /^M(-?[\d.]+) ?(-?[\d.]+)a([\d.]+)[^az]*$/i.exec(d)?.map(Number) ?? [];
       if (radius) return { look, edges: [scale * x + left, scale * (y + radius) + top] };
