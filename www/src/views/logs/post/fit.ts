@@ -45,8 +45,10 @@ export function fitLogs(ofStory: LogsLayout, needs: StepNeeds, step: number, t: 
     highlightedSnapshots(needs).every((row) => (lackingPx(layout, span.first, row, needs, t).at(-1) ?? 0) <= 0);
 
   const kept = shown(withColumns(ofStory, needs));
-  const keepsRoles =
-    !ofStory.roles || (ofStory.roles === 'words' && rolesPxOf(logs, ofStory) <= rolesPxOf(ofStory.story, ofStory));
+  // A role that the story's captions lack, such as a candidate's, may use the room that the columns leave.
+  const columnsPx = [...kept.layout.columns.values()].reduce((sum, px) => sum + px, 0);
+  const rolesPx = rolesPxOf(ofStory.story, ofStory) + Math.max(0, ofStory.roomPx - columnsPx);
+  const keepsRoles = !ofStory.roles || (ofStory.roles === 'words' && rolesPxOf(logs, ofStory) <= rolesPx);
   const isKept = suffices(kept);
   if (isKept && keepsRoles && ofStory.isWhole && kept.span.count > end - logs.first) return kept;
   const own = layOutLogs(logs, ofStory.size, ofStory.measure, ofStory);
