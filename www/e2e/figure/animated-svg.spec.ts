@@ -2,6 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { OPENING_MS } from '../../src/publish/film/animation.js';
 import { drawFilm } from '../../src/publish/film/film.js';
 import { type Film, filmOf } from '../../src/publish/film/frames.js';
 import { record } from '../../src/publish/markdown/recorder.js';
@@ -70,14 +71,14 @@ const isSame = (shown: Seen[], still: Seen[]): boolean =>
   );
 
 /** The frames to compare, each with a time at which it is shown in the first loop. */
-function samplesOf({ frames, frameMs, openingMs }: Film) {
-  let endMs = openingMs;
+function samplesOf({ frames, frameMs }: Film) {
+  let endMs = OPENING_MS;
   const samples = frames.flatMap(({ ms, draw }, i) => {
     endMs += ms;
     const isRest = ms > frameMs;
     return isRest || i % STRIDE === 0 ? { isRest, draw, ms: endMs - ms / 2 } : [];
   });
-  return { samples, loopMs: endMs - openingMs };
+  return { samples, loopMs: endMs - OPENING_MS };
 }
 
 async function checkFrames(lines: string): Promise<void> {
@@ -115,7 +116,7 @@ test.for([
 test('before it plays, and with reduced motion, a film is its still', async () => {
   const [{ film, svg }, page] = [await filmFor(`show rows caption; ${FAILOVER}`), await blankPage()];
   const still = await seeStill(page, film.still);
-  const laterMs = film.openingMs + 500;
+  const laterMs = OPENING_MS + 500;
   const [opening, playing] = await see(page, svg, [0, laterMs]);
   expect(opening).toEqual(still);
   expect(playing).not.toEqual(still);
