@@ -15,6 +15,7 @@ import { COMMANDS } from '../../store/commands/handlers.js';
 import { movesUntil } from '../../store/live/move-list.js';
 import type { Store } from '../../store/store.js';
 import { copiesFacts } from '../../views/drawings/copies.js';
+import { drawing as diskDrawing } from '../../views/drawings/disk.js';
 import { ANYWHERE } from '../../views/drawings/drawing.js';
 import { buildMenu } from '../../views/ring/input/menus.js';
 import { findings, readScene } from '../why/stalls.js';
@@ -187,6 +188,15 @@ test.for<Action>([
   expect(store.goal).toBeNull();
   expect(said(store)).toContain('That ends the change of members, which can no longer be completed.');
   expect(said(store, zh)).toContain('进行中的成员变更因此无法完成，已经终止。');
+});
+
+test('the card of a disk does not say that a wiped log has survived', async () => {
+  const store = await open(3);
+  make(store, write(1, '1'), ...on('crash', 2), ...on('wipe', 2));
+  const facts = diskDrawing.facts(runOf(store), { ...ANYWHERE, server: 2 });
+  expect(facts && diskDrawing.view(facts, { t: en, language: 'en' }).text).toContain(
+    'A wipe erased term, vote and log',
+  );
 });
 
 test('Why? does not expect a reply from a wiped follower', async () => {

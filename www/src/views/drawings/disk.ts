@@ -1,6 +1,7 @@
 // A server's disk against its memory, and what a crash has cost it (Figure 2).
 
 import { html, nothing } from 'lit';
+import { type Intervention, lastReset } from '../../analysis/cluster/disks.js';
 import { latestEvents } from '../../analysis/events/latest-events.js';
 import { can, type Run, type RunState } from '../../engine/run.js';
 import styles from './disk.css?inline';
@@ -30,6 +31,8 @@ export interface DiskFacts {
   unsaved: Field[];
   /** Its memory just before a recent crash, and the persistent state that did not survive. */
   crash: { memory: Memory; lost: Field[] } | null;
+  /** What an operator has done to the disk since the server stopped. */
+  reset?: Intervention;
 }
 
 const MAX_KEYS = 2;
@@ -68,12 +71,16 @@ export function diskFacts(run: Run, at: Pick<Pointer, 'server'>): DiskFacts | nu
   const step = recentCrash(run, server);
   if (!step) return { ...facts, crash: null };
   const before = memoryOf(run.at(step - 1), server);
+  const reset = lastReset(run, { server });
+  if (reset && reset.step >= step) return { ...facts, crash: { memory: before, lost: [] }, reset: reset.kind };
   return { ...facts, crash: { memory: before, lost: missingFrom(run.at(step).details(server).onDisk, before) } };
 }
 
 const en = {
   title: (server: string) => `${server}: disk and memory`,
   before: 'before crash',
+  beforeStop: 'before stop',
+  reset: { wiped: 'A wipe erased term, vote and log', forced: 'A forced recovery rewrote the disk' },
   disk: 'disk',
   memory: 'memory',
   labels: { currentTerm: 'currentTerm', votedFor: 'votedFor', log: 'log', commitIndex: 'commitIndex', state: 'state' },
@@ -93,6 +100,8 @@ const en = {
 const zh: typeof en = {
   title: (server) => `${server} 的磁盘与内存`,
   before: '宕机前',
+  beforeStop: '停止前',
+  reset: { wiped: '任期、投票和日志已被清空', forced: '强制恢复改写了磁盘' },
   disk: '磁盘',
   memory: '内存',
   labels: { ...en.labels, log: '日志', state: '状态' },
@@ -127,8 +136,9 @@ function cellsOf(of: Persistent | Memory, w: typeof en, name: (id: number) => st
   return { ...persistent, commitIndex: String(of.commitIndex), state: state || w.empty };
 }
 
-function outcomeOf({ crash, disk, unsaved }: DiskFacts, w: typeof en): [string, Tone] {
+function outcomeOf({ crash, disk, unsaved, reset }: DiskFacts, w: typeof en): [string, Tone] {
   const named = (fields: Field[]) => fields.map((field) => w.fields[field]);
+  if (reset) return [w.reset[reset], 'warn'];
   if (crash?.lost.length) return [w.lost(named(crash.lost)), 'warn'];
   if (unsaved.length > 0) return [w.unsaved(named(unsaved)), 'warn'];
   if (crash?.memory.votedFor && crash.memory.votedFor !== disk.votedFor && disk.currentTerm > crash.memory.currentTerm)
@@ -154,6 +164,7 @@ export const drawing: Drawing<DiskFacts> = {
     const { server, crash, unsaved } = facts;
     const cells = (of: Persistent) => cellsOf(of, w, t.serverName);
     const before = crash && cells(crash.memory);
+    const heading = facts.reset ? w.beforeStop : w.before;
     const disk = cells(facts.disk);
     const memory = facts.memory && cells(facts.memory);
     const [outcome, tone] = outcomeOf(facts, w);
@@ -167,7 +178,7 @@ export const drawing: Drawing<DiskFacts> = {
     </tr>`;
     const list = (values: Record<Row, string>) => ROWS.map((row) => `${w.labels[row]} ${values[row]}`).join(', ');
     const sides = [
-      ...(before ? [`${w.before}: ${list(before)}`] : []),
+      ...(before ? [`${heading}: ${list(before)}`] : []),
       `${w.disk}: ${list(disk)}`,
       `${w.memory}: ${memory ? list(memory) : w.wiped}`,
     ];
@@ -176,7 +187,7 @@ export const drawing: Drawing<DiskFacts> = {
       text: [...sides, outcome].join('; '),
       body: html`
         <table>
-          <tr><td></td>${before ? html`<th>${w.before}</th>` : nothing}<th class="on-disk">${w.disk}</th><th>${w.memory}</th></tr>
+          <tr><td></td>${before ? html`<th>${heading}</th>` : nothing}<th class="on-disk">${w.disk}</th><th>${w.memory}</th></tr>
           ${ROWS.map(line)}
         </table>
         ${verdict(outcome, tone)}`,
