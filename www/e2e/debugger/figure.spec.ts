@@ -92,6 +92,15 @@ test('without a debugger, Step through opens at the deciding visit, and the page
   await expect(page.evaluate('raft')).resolves.toBe('mine');
 });
 
+test("after a reader's write, it stops where the leader commits that", async () => {
+  const { first } = await openPost(['debug; servers 3; allow write; start 1; elect S2; > S2 wins.']);
+  await first.getByRole('button', { name: 'Write' }).click();
+  await expect.poll(() => first.evaluate((it: RaftPlayground) => it.cluster?.inspect(3).commitIndex)).toBe(2);
+  await button(first).click();
+  await expect.poll(() => first.locator('dialog .current-rule').textContent()).toContain('commitIndex 1 → 2');
+  await expect.poll(() => first.locator('dialog h3').textContent()).toContain('S2 receives');
+});
+
 test('the engine takes over a baked figure without an event, and its highlight stays', async () => {
   const { first } = await openPost([SNAPSHOT]);
   await button(first).waitFor();

@@ -36,6 +36,14 @@ const last = (cluster: Cluster, kind: EventKind) => cluster.lastEvents({ kinds: 
 const oneOfEachKind = (cluster: Cluster) =>
   new Map(cluster.events({ limit: 100_000 }).flatMap((it) => (it.step > 0 ? [[it.kind, it] as const] : []))).values();
 
+test('a snapshot that keeps entries has the lines of the compaction', async () => {
+  using cluster = await Cluster.create({ servers: 1 });
+  cluster.runUntil({ type: 'leader' });
+  cluster.act({ type: 'snapshot', server: 1, keep: 1 });
+  const { lines } = await traceLines(cluster, last(cluster, 'logCompacted'));
+  expect(lines.map(({ name }) => name)).toEqual(expect.arrayContaining(['Node::compact_keeping', 'Node::compact']));
+});
+
 test('a refused vote has its lines, and each value appears after the line that writes it', async () => {
   using cluster = await scenario('figure-8');
   const { lines, sources, isCut } = await traceLines(cluster, first(cluster, 'voteDenied').id);

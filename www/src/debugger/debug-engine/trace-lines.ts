@@ -41,7 +41,7 @@ const MAX_LINES = 3000;
 const DRIVING_METHODS = new Set(
   [
     ...['new', 'step', 'advance', 'campaign', 'fire_heartbeat', 'commit_by_present_rules'],
-    ...['propose', 'propose_membership', 'read_index', 'transfer_leadership', 'compact'],
+    ...['propose', 'propose_membership', 'read_index', 'transfer_leadership', 'compact', 'compact_keeping'],
     ...['drain_into', 'on_persisted', 'on_applied'],
   ].map((method) => `Node::${method}`),
 );

@@ -29,6 +29,10 @@ test.for([
   ['Two leaders', 'winElection S3, advanceCommit S3, truncate S1'],
   ['Figure 8', 'appendCommand S1, appendCommand S5, commitOwnTerm S1, truncate S1'],
   ['What a snapshot replaces', 'advanceCommit S1, compact S1, sendSnapshot S1, installSnapshot S3'],
+  [
+    'The follower that never catches up',
+    'compact S2, installSnapshot S3, compact S2, installSnapshot S3, installSnapshot S3',
+  ],
   ['A learner', 'advanceCommit S1, appendNew S4, configuration S1'],
   ['A survivor cannot remove its peers', 'configuration S1, refuseRequest S1, none, advanceCommit S1'],
 ])('the captions of "%s" in the gallery are about %s', async ([title, subjects]) => {

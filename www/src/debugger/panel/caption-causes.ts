@@ -48,6 +48,7 @@ const OUTCOMES: Record<string, Outcomes> = {
   transfer: [['winElection'], CAMPAIGN, ['transfer']],
   waitForLeader: [['winElection']],
   waitForTerm: [['startElection'], ['higherTerm']],
+  waitForRestore: [['restore', 'installSnapshot']],
   leader: [['winElection']],
   candidate: [['startElection']],
   preCandidate: [['preVote']],
@@ -83,7 +84,7 @@ const OUTCOMES: Record<string, Outcomes> = {
 };
 
 /** What these lines wait for may have happened before them. */
-const STATES: ReadonlySet<string> = new Set(['leader', 'vote', 'replication', 'commit', 'apply']);
+const STATES: ReadonlySet<string> = new Set(['waitForRestore', 'leader', 'vote', 'replication', 'commit', 'apply']);
 
 /** The leader applies these for the server that a line names. */
 const FOR_ANOTHER_SERVER: ReadonlySet<RuleId> = new Set(['configuration', 'leaveCluster', 'refuseRequest', 'transfer']);
