@@ -1,6 +1,6 @@
 // Random actions with Undo, Redo, Rewind and branches. Each write has a value of its own, so a value shows what has leaked.
 
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Random } from '../../../course/challenges/exercises/random.js';
 import { decodeLink } from '../../src/engine/formats/link.js';
 import { Cluster, STATUS } from '../../src/engine.js';
@@ -32,10 +32,6 @@ const LINK = /#v1:[\w-]+/g;
 const RECORDED = /data:application\/gzip;base64,[\w+/=]+/g;
 
 vi.stubGlobal('location', HOME);
-
-/** The file that any `src` names. */
-const hosted = vi.hoisted(() => ({ text: '' }));
-vi.mock('../../src/store/sources/download.js', () => ({ download: async () => hosted.text }));
 
 const at = (hash: string): Choices => choicesFor({ search: '', hash });
 const asText = (script: string): string => `#${new URLSearchParams({ script })}`;
@@ -270,7 +266,10 @@ test.each(seedsUpTo(sized({ ci: 2, full: 30 })))(
     const recorded = JSON.parse(await recordFigure({ source: recording }));
     recorded.figure.recording = { ...JSON.parse(recording), scenario: undefined };
     const dropped = (address: string) => addressIn(new Blob([sourceTags(address)]));
-    hosted.text = recording;
+    // A `src` is resolved against the page's address.
+    vi.stubGlobal('document', { baseURI: HOME.href, currentScript: null });
+    onTestFinished(() => void vi.stubGlobal('document', undefined));
+    const src = `data:application/json,${encodeURIComponent(recording)}`;
 
     const untilShown = {
       run: new URL(await postUrl(run, HOME)).hash,
@@ -283,7 +282,7 @@ test.each(seedsUpTo(sized({ ci: 2, full: 30 })))(
       'link as text': asText(link),
       'recording as text': asText(recording),
       'recorded run as text': asText(JSON.stringify(recorded)),
-      'recording at an address': '#src=run.json',
+      'recording at an address': `#${new URLSearchParams({ src })}`,
       'file of a text': await dropped(asText(link)),
     };
     for (const [name, hash] of Object.entries(untilShown)) await checkPublished(name, await open(hash), shown);
