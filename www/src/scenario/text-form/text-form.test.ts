@@ -182,7 +182,10 @@ describe('errors', () => {
     ['crash S1; > down; elect S1', 'line 3: S1 is crashed; restart it first'],
     ['restart S1; elect S2', 'line 1: S1 is not crashed'],
     ['cut S1 S1', 'line 1: a link joins two servers, not S1 to itself'],
-    ['crash S1 S2 S3; wait for leader; version 5', 'line 2: no server can win an election here'],
+    [
+      'crash S1 S2 S3; wait for leader',
+      'line 2: no server can win an election here; before this line, write: restart S1',
+    ],
     ['elect S1; add S2', 'line 2: S2 is already a member'],
     ['heal; '.repeat(MAX_LINES + 1), 'line 201: the text form has at most 200 lines'],
     ['x'.repeat(MAX_CHARACTERS + 1), 'the text form has at most 20000 characters, not 20001'],
