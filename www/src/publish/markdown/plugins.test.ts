@@ -2,11 +2,14 @@
 
 import MarkdownIt from 'markdown-it';
 import { expect, test, vi } from 'vitest';
-import markdownItRaft from '../../markdown-it.js';
-import remarkRaft from '../../remark.js';
 
-// The thread runs a file of the built package.
-vi.mock('./thread.js', () => ({ recordInThread: (source: string) => ({ attributes: { source }, warnings: [] }) }));
+// The thread runs a file of the built package. Test files share their modules, so the plugins are loaded apart from the others.
+vi.resetModules();
+vi.doMock('./thread.js', () => ({ recordInThread: (source: string) => ({ attributes: { source }, warnings: [] }) }));
+const { default: markdownItRaft } = await import('../../markdown-it.js');
+const { default: remarkRaft } = await import('../../remark.js');
+vi.doUnmock('./thread.js');
+vi.resetModules();
 
 const markdown = new MarkdownIt().use(markdownItRaft);
 const fence = (info: string): string => `\`\`\`${info}\nelect S1\n\`\`\`\n`;
