@@ -22,7 +22,7 @@ test.for([
   }
   const secondPage = 'Pause, snapshot, wipe…';
 
-  await choose(3, secondPage, 'Restore snapshots slowly');
+  await choose(3, secondPage, 'Slow down restores');
   await expect.poll(() => inspect(3)).toMatchObject({ restoreLatencyMs: 1_000 });
   await undo();
   await expect.poll(() => inspect(3)).toMatchObject({ restoreLatencyMs: 0 });
