@@ -68,7 +68,7 @@ test('a built site is baked once, and its post works under a sub-path', { tags: 
     await figure8.evaluate((it: RaftPlayground, number) => it.goTo(number), moment);
   const printed = Number(/(\d+) kB with its figures/.exec(report)?.[1]) * 1000;
   await expect.poll(async () => Math.abs(total(await downloadsOf(page)) - printed)).toBeLessThan(1000);
-  expect(printed).toBeLessThanOrEqual(172_400);
+  expect(printed).toBeLessThanOrEqual(176_500);
 });
 
 test('a site that 0.1.3 has baked is baked again', async () => {

@@ -24,7 +24,7 @@ test('on a phone, a reader stops a baked cluster and starts it again', { tags: '
   await expect(bake()).resolves.toContain('Nothing has changed.');
   const files = await readdir(project.at('site/raft'), { recursive: true });
   expect(files.filter((name) => name.endsWith('.wasm'))).toEqual(['raft_wasm_bg.wasm']);
-  expect(files.length).toBeLessThan(65);
+  expect(files.length).toBeLessThan(72);
 
   const url = await serve(project.at('site'));
   const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };

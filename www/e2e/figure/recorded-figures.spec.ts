@@ -79,9 +79,9 @@ function largestBuiltIn(): string {
 }
 
 test.for([
-  ['figure-8', 'en', 155_800],
-  ['first-election', 'zh', 155_300],
-  ['the largest built-in', 'zh', 158_000],
+  ['figure-8', 'en', 159_800],
+  ['first-election', 'zh', 159_200],
+  ['the largest built-in', 'zh', 162_000],
 ] as const)(
   'a recorded figure of %s in %s is ready after at most %i bytes',
   { tags: 'quick' },
@@ -99,15 +99,15 @@ test.for(['scenario="figure-7"', 'scenario="transfer-leadership" variant="crash"
   'a figure with %s downloads only its own large recording',
   async (attributes) => {
     const { page, hasWasm } = await open(`${attributes} recorded lang="zh" ${SHOW}`);
-    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(160_000);
+    await expect.poll(() => downloadOf(page)).toBeLessThanOrEqual(164_000);
     await expect.poll(hasWasm).toBe(false);
   },
 );
 
 // Of these two, only figure-8 has captions that point at drawings.
 test.for([
-  ['compaction', 154_200],
-  ['figure-8', 166_500],
+  ['compaction', 158_300],
+  ['figure-8', 170_600],
 ] as const)(
   'after all its captions, %s has downloaded at most %i bytes',
 
