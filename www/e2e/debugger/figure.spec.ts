@@ -75,7 +75,8 @@ test('each of two baked figures stops at its caption, under the documented polic
   await expect(stopAfter(page, button(second), 'self.id')).resolves.toEqual({ ...sourceOf('votesGranted'), value: 2 });
   await second.getByText('The debugger stopped at S2:').waitFor();
   await expect(page.evaluate('raft.inspect(2).role')).resolves.toBe('leader');
-  expect(problems).toEqual([]);
+  // The policy also blocks the empty icon of the test's page.
+  expect(problems.filter((text) => !text.includes("'data:,'"))).toEqual([]);
 });
 
 test('without a debugger, Step through opens at the deciding visit, and the page keeps its own raft', async () => {
