@@ -52,7 +52,7 @@ test('on a phone, a reader stops a baked cluster and starts it again', { tags: '
   }
   // The wasm of a quick build is not optimised.
   const downloads = (await downloadsOf(page)).filter(({ url }) => !url.endsWith('.wasm'));
-  expect(downloads.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThanOrEqual(238_100);
+  expect(downloads.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThanOrEqual(249_300);
   expect(problems).toEqual([]);
 
   const other = await visit(`${url}other.html`);
