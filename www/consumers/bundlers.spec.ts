@@ -75,7 +75,7 @@ test('Astro: dev and build', async () => {
 
 test('in a production build of Vite, Debug this names the missing file, and then shows the line', async () => {
   const project = await Project.with(['vite@8.3.8'], 'page');
-  const figure = '<raft-playground debug start="1" source="servers 3; elect S2; > S2 wins."></raft-playground>';
+  const figure = '<raft-playground debug start="1" source="servers 3\nelect S2\n> S2 wins."></raft-playground>';
   const tag = '<meta name="raft-playground-debug-wasm" content="debug/raft_debug_bg.wasm">';
   const html = await readFile(project.at('index.html'), 'utf8');
   await writeFile(project.at('index.html'), html.replace(/<raft-playground .*/, tag + figure));
