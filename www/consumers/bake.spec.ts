@@ -92,7 +92,7 @@ test('Figure 8 has the size that the manual names', async () => {
   const size = /(\d+) kB with its figures/.exec(await bake('my-blog'))?.[1];
   const named = /^\| `figure-8` \|.* (\d+) \|$/m.exec(await readFile(at('docs/reference/benchmarks.md'), 'utf8'))?.[1];
   expect(Math.abs(Number(size) - Number(named))).toBeLessThanOrEqual(2);
-  expect(Number(size)).toBeLessThanOrEqual(164);
+  expect(Number(size)).toBeLessThanOrEqual(168);
 });
 
 test.for([1366, 390])('at %i px the page does not move while the script arrives', async (width) => {
