@@ -241,11 +241,11 @@ test.each(seedsUpTo(sized({ ci: 8, full: 60 })))(
   },
 );
 
-/** Makes a second branch with a write, then some random moves, and leaves the run in the middle of a branch. */
+/** Makes some random moves, then a branch that lacks a write, and leaves the run in the middle of a branch. */
 async function branchedRun(seed: number, random: Random): Promise<User> {
   const user = new User(await openSandbox(seed), random);
-  for (const move of ['write', 'play', 'rewind', 'write', 'play'] as const) user[move]();
   for (let move = 1; move <= MOVES / 3; move++) await user[random.pick(CHOICES)]();
+  for (const move of ['write', 'play', 'rewind', 'write', 'play'] as const) user[move]();
   for (const move of ['write', 'play', 'write', 'play', 'rewind'] as const) user[move]();
   return user;
 }
