@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
-import { captionsOf, type Staging, stage } from '../../../testing/staged-posts.js';
+import { captionsOf, type Staging, stage, textsOf } from '../../../testing/staged-posts.js';
 
 const STORIES: Record<string, Staging> = {
   'figure-8': {
@@ -36,6 +36,20 @@ test.for(Object.entries(STORIES))('the post of %s has its expected captions', as
     const transcript = captions.map(({ step, text }) => `step ${step}: ${text}\n`).join('');
     await expect(transcript).toMatchFileSnapshot(`transcripts/${name}.${language}.txt`);
   }
+});
+
+test('a post tells a slow restore from its start to its end, and why another snapshot follows', async () => {
+  const lines =
+    'restoreTime 3 500; crash 3; write; play 100; snapshot 2; restart 3; play 200; write; write; play 100; keep 2 1; play 450';
+  const texts = await textsOf({ servers: 3, lines });
+  expect(texts.filter((text) => /restor|keeps/.test(text))).toEqual([
+    'S3 now takes 500 ms to restore a snapshot.',
+    'S3 starts to restore the snapshot, which covers the log up to entry 2.',
+    'S2 takes a snapshot, but keeps entry 4. S3 needs entry 3 next, which S2 has discarded, so another snapshot must follow.',
+    'S3 has restored the snapshot up to entry 2.',
+    'S3 starts to restore the snapshot, which covers the log up to entry 4.',
+    'S2 still leads in term 1, and reaches all three servers. S3 is still restoring a snapshot.',
+  ]);
 });
 
 test('the captions of `add … at once` leave out its rule switches, and keep those of the author', async () => {
