@@ -605,7 +605,7 @@ test.for(releasesWith('baked-outage'))(
     await expect.poll(moments).toEqual(captions.map((text) => [expect.any(Number), text]));
     await page.evaluate(() => document.querySelector('raft-playground')?.goTo(2));
     await expect.poll(caption).toContain(captions[1]);
-    await expect.poll(() => page.locator('.rows-view').textContent()).toContain('wiped');
+    await expect.poll(() => page.locator('.rows-view').textContent()).toContain('Wiped');
     await page.evaluate(() => document.querySelector('raft-playground')?.goTo(3));
     await expect.poll(() => page.locator('.rows-view').textContent()).toContain('x = 2');
     expect(host.requests.filter((path) => path.endsWith('.wasm'))).toEqual([]);
