@@ -30,7 +30,7 @@ export interface RowsDrawing {
   servers: { id: number; x: number; y: number }[];
 }
 
-/** What stands still while the run plays within its current step. */
+/** What is unchanged while the run plays within its current step. */
 export const paintRowsStep = (scene: RowsScene, size: Omit<RowsSize, 'measure'>): PaintedStep =>
   paintStep(layOutStep(scene, { ...size, measure }));
 
