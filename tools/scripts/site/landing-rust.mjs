@@ -28,7 +28,7 @@ export function readBreakpoint() {
     name,
     line: findAnchor(read(file), name, text, 'tools/scripts/site/landing-rust.mjs').line,
   });
-  const top = frame(FILE, 'decide_vote', 'earlier_vote.filter(');
+  const top = frame(FILE, 'decide_vote', 'if one_vote_per_term');
   const stack = [
     top,
     frame(FILE, 'handle_request_vote', 'self.decide_vote('),

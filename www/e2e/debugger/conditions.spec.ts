@@ -7,7 +7,7 @@ import { attachDebugger, breakpointRange, mappedRanges } from './debugger.js';
 const site = useSite();
 const tags = 'chromium';
 const SNAPSHOT = 'if peer.next_index >= first_retained_index';
-const VOTE = 'if let Some(voted_for) = earlier_vote';
+const VOTE = 'if one_vote_per_term';
 const RUN = 'void raft.run(300)';
 
 /** The page's clock moves only with `clockMs`, so the test decides how long a step takes. */
@@ -72,7 +72,7 @@ test('a pause gives no hint, and a name that was tried there gets one in a condi
 });
 
 test('a breakpoint has no place inside a closure on its line, where Scope has no values', { tags }, async () => {
-  const ranges = (await mappedRanges(site.url)).filter(({ text }) => text.includes(VOTE));
+  const ranges = (await mappedRanges(site.url)).filter(({ text }) => text.includes('let earlier_vote'));
   // The developer tools set a line's breakpoint in each range with column 0.
   expect(ranges.map(({ column }) => column).sort()).toEqual([0, 1]);
 });

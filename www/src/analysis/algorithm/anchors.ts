@@ -39,7 +39,7 @@ export const ANCHORS = {
     leaderAlive: ['decide_vote', 'if has_live_leader'],
     voteHigherTerm: ['decide_vote', 'if term > self.current_term && !request.pre_vote'],
     voteTerm: ['decide_vote', 'if term < self.current_term'],
-    voteOnce: ['decide_vote', 'Rule::HonestNodes'],
+    voteOnce: ['decide_vote', 'if one_vote_per_term'],
     leaseActive: ['decide_vote', 'if lease_may_be_active'],
     voteLog: ['decide_vote', 'self.log.is_up_to_date('],
     grantVote: ['decide_vote', 'Ok(())'],

@@ -53,7 +53,7 @@ test('a refused vote has its lines, and each value appears after the line that w
   expect(lines.at(-1)).toMatchObject({ name: 'Node::drain_into', depth: 0 });
   expect(at('let earlier_vote')).toMatchObject({ name: 'Node::decide_vote', depth: 2, values: { earlier_vote: null } });
   // A pattern's variable is in scope before it is written.
-  expect(at('if let Some(voted_for)')?.values).toMatchObject({ earlier_vote: 5, voted_for: null });
+  expect(at('if one_vote_per_term')?.values).toMatchObject({ earlier_vote: 5, voted_for: null });
   const reason = at('Event::VoteDenied')?.values.reason as Fields;
   expect([typeNameOf(reason), { ...reason }]).toEqual(['AlreadyVoted', { voted_for: 5 }]);
   expect((await traceLines(cluster, first(cluster, 'crashed').id)).lines).toEqual([]);
