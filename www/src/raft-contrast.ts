@@ -67,7 +67,7 @@ export class RaftContrast extends Base {
   static readonly observedAttributes = OBSERVED_ATTRIBUTES;
 
   readonly #controller: ElementLifecycle = new ElementLifecycle(this, {
-    code: () => import('./sandbox/layout/contrast.js'),
+    code: () => import('./element/assembly/contrast.js'),
     poster: () => {
       const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
       root.replaceChildren(document.createElement('slot'));

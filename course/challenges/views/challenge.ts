@@ -2,12 +2,12 @@
 
 import { signal } from '@preact/signals-core';
 import { html, nothing } from 'lit';
+import { fullFigureLook } from '../../../www/src/element/assembly/application.js';
+import { MountedApp, type MountOptions } from '../../../www/src/element/assembly/mounted-app.js';
 import type { BaselineRun } from '../../../www/src/engine/baseline-run.js';
 import { can, type Run } from '../../../www/src/engine/run.js';
 import { runFrame, viewClasses } from '../../../www/src/figure/layout/figure-frame.js';
-import { MountedApp, type MountOptions } from '../../../www/src/figure/layout/mounted-app.js';
 import { languageIn, loadStrings, type Strings } from '../../../www/src/i18n/index.js';
-import { fullFigureLook } from '../../../www/src/sandbox/layout/application.js';
 import { PANELS } from '../../../www/src/sandbox/layout/lazy-panels.js';
 import { type FigureOptions, viewsIn } from '../../../www/src/scenario/presentation/figure.js';
 import type { FrameProps, LoadedCode, PanelLayout } from '../../../www/src/shell/panel-layout.js';

@@ -1,6 +1,6 @@
 // The Build page's right-hand pane: the learner's cluster in the playground's own views, as a recorded run and without wasm.
 
-import { allStyles } from '../../src/sandbox/layout/application.js';
+import { allStyles } from '../../src/element/assembly/application.js';
 import { LiveStore } from '../../src/store/live/live-store.js';
 import { NO_MARKUP } from '../../src/store/page-services.js';
 import { SURFACES } from '../../src/store/surface.js';

@@ -1,7 +1,7 @@
 import type { Action } from '../../../../course/grader/types.js';
 import { leaderOf } from '../../../src/analysis/index.js';
+import { allPanels, allStyles } from '../../../src/element/assembly/application.js';
 import { languageIn, type Strings } from '../../../src/i18n/index.js';
-import { allPanels, allStyles } from '../../../src/sandbox/layout/application.js';
 import { commandsFor } from '../../../src/sandbox/layout/application-keys.js';
 import type { PanelLayout } from '../../../src/shell/panel-layout.js';
 import type { RenderScheduler } from '../../../src/shell/scheduler.js';

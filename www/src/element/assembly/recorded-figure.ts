@@ -2,13 +2,13 @@
 
 // Imported here because the run loader's lazy import would cost another round trip.
 import '../../store/sources/recorded-figure.js';
+import { figureLook } from '../../figure/layout/figure-look.js';
+import { FIGURE_PANELS } from '../../figure/layout/figure-panels.js';
+import { styles } from '../../figure/layout/styles.js';
 import { type CoreStrings, languageIn, loadStrings } from '../../i18n/index.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import type { LoadedCode } from '../../shell/panel-layout.js';
 import { createPanels } from '../../shell/registry.js';
-import { figureLook } from './figure-look.js';
-import { FIGURE_PANELS } from './figure-panels.js';
-import { styles } from './styles.js';
 
 export { mountApp } from './mounted-app.js';
 

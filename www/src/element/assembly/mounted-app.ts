@@ -1,5 +1,6 @@
 import { computed, effect, type ReadonlySignal, Signal, untracked } from '@preact/signals-core';
 import type { Run } from '../../engine/run.js';
+import { secondRunLook } from '../../figure/layout/figure-look.js';
 import { displayOf } from '../../scenario/presentation/display.js';
 import { checkViews, type FigureOptions } from '../../scenario/presentation/figure.js';
 import { parseHide } from '../../scenario/presentation/hide.js';
@@ -30,7 +31,6 @@ import type { Surface } from '../../store/surface.js';
 import { findTab, layoutOf } from '../../store/tabs.js';
 import { offerTour } from '../../store/tour.js';
 import { reachedMoment, readCaptionView } from '../../ui/controls/caption-view.js';
-import { secondRunLook } from './figure-look.js';
 
 export const mountApp = (root: ShadowRoot, loadedCode: LoadedCode, options: MountOptions): MountedApp =>
   new MountedApp(root, loadedCode, options);

@@ -1,30 +1,30 @@
 // "Debug this" in a figure, and `debug({ next: true })`. It is downloaded at the first use.
 
-import { eventOfRule } from '../analysis/algorithm/explain.js';
-import type { Applied, Explanation } from '../analysis/algorithm/types.js';
-import { debugModules } from '../debugger/debug-engine/debug-module.js';
-import { afterPause, beforePause, prepareDebugThis } from '../debugger/debug-engine/debug-this.js';
-import algorithm from '../debugger/panel/algorithm.css?inline';
-import { latestSubject, mostNotable, type Subject, subjectOf } from '../debugger/panel/moment.js';
-import { StepThrough } from '../debugger/panel/step-through/controller.js';
-import { sentenceOf, type Wording } from '../debugger/panel/wording.js';
-import { canPause, canStepOutToRust } from '../debugger/probe.js';
-import type { RaftConsole } from '../devtools.js';
-import { onSettledChange } from '../engine/settled-change.js';
-import type { Cluster } from '../engine.js';
-import { withPanelWords } from '../i18n/index.js';
-import { hasReached, startOf } from '../scenario/presentation/story.js';
-import { pageError } from '../scenario/reasons.js';
-import { debug, type PauseAdvice } from '../shell/debug.js';
-import type { Commands } from '../store/commands/commands.js';
-import { failureOf } from '../store/failure.js';
-import type { Store } from '../store/store.js';
-import { adopt } from '../ui/sheet.js';
-import { stepOutKey } from '../util/debugger-keys.js';
-import type { MountedApp } from './layout/mounted-app.js';
+import { eventOfRule } from '../../analysis/algorithm/explain.js';
+import type { Applied, Explanation } from '../../analysis/algorithm/types.js';
+import { debugModules } from '../../debugger/debug-engine/debug-module.js';
+import { afterPause, beforePause, prepareDebugThis } from '../../debugger/debug-engine/debug-this.js';
+import algorithm from '../../debugger/panel/algorithm.css?inline';
+import { latestSubject, mostNotable, type Subject, subjectOf } from '../../debugger/panel/moment.js';
+import { StepThrough } from '../../debugger/panel/step-through/controller.js';
+import { sentenceOf, type Wording } from '../../debugger/panel/wording.js';
+import { canPause, canStepOutToRust } from '../../debugger/probe.js';
+import type { RaftConsole } from '../../devtools.js';
+import { onSettledChange } from '../../engine/settled-change.js';
+import type { Cluster } from '../../engine.js';
+import { withPanelWords } from '../../i18n/index.js';
+import { hasReached, startOf } from '../../scenario/presentation/story.js';
+import { pageError } from '../../scenario/reasons.js';
+import { debug, type PauseAdvice } from '../../shell/debug.js';
+import type { Commands } from '../../store/commands/commands.js';
+import { failureOf } from '../../store/failure.js';
+import type { Store } from '../../store/store.js';
+import { adopt } from '../../ui/sheet.js';
+import { stepOutKey } from '../../util/debugger-keys.js';
+import type { MountedApp } from './mounted-app.js';
 
 // The light script hands its figure over to these.
-export { loadCode, mountApp } from './layout/recorded-figure.js';
+export { loadCode, mountApp } from './recorded-figure.js';
 
 /** The rule that decided a subject, and what the debugger needs to stop at its line. */
 interface Decision {

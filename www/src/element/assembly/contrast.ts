@@ -2,8 +2,13 @@
 
 import { computed, signal } from '@preact/signals-core';
 import type { BaselineRun } from '../../engine/baseline-run.js';
-import { MountedApp, type MountOptions } from '../../figure/layout/mounted-app.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
+import css from '../../sandbox/baseline/baseline.css?inline';
+import { stageLabels } from '../../sandbox/baseline/labels.js';
+import { type BaselineStrings, panelOf } from '../../sandbox/baseline/panel.js';
+import { eventList, inspector, status } from '../../sandbox/baseline/side.js';
+import { toolbar } from '../../sandbox/baseline/toolbar.js';
+import { frame } from '../../sandbox/layout/frame.js';
 import type { LoadedCode } from '../../shell/panel-layout.js';
 import type { PanelName } from '../../shell/registry.js';
 import { LiveStore } from '../../store/live/live-store.js';
@@ -12,13 +17,8 @@ import type { Mount } from '../../ui/panel.js';
 import { sheetOf } from '../../ui/sheet.js';
 import * as history from '../../views/history/panel.js';
 import * as stage from '../../views/ring/panel.js';
-import css from '../baseline/baseline.css?inline';
-import { stageLabels } from '../baseline/labels.js';
-import { type BaselineStrings, panelOf } from '../baseline/panel.js';
-import { eventList, inspector, status } from '../baseline/side.js';
-import { toolbar } from '../baseline/toolbar.js';
 import { allPanels, applicationLook, fullFigureLook } from './application.js';
-import { frame } from './frame.js';
+import { MountedApp, type MountOptions } from './mounted-app.js';
 
 const PANELS = {
   stage: (context) => stage.mount(context, (run) => stageLabels(run as BaselineRun, context.t.baseline)),
