@@ -7,8 +7,8 @@ import { type Anchor, runKey } from '../../www/src/scenario/lessons/lesson.js';
 import { pageError } from '../../www/src/scenario/reasons.js';
 import { DEFAULT_JSON_VERSION } from '../../www/src/scenario/text-form/compiler/versions.js';
 import { loadModule } from '../../www/src/store/failure.js';
+import { reach, scriptedRun } from '../../www/src/store/playback/lesson-story.js';
 import { baselineJson, lessonOf, scenarioJson, scenarioNames } from '../../www/src/store/sources/scenarios.js';
-import { reach, scriptedRun } from '../../www/src/store/story/lesson-story.js';
 import { isBaseline, openSimulation, type Simulation } from './simulation.js';
 import type { Challenge, LessonStart } from './types.js';
 

@@ -18,7 +18,7 @@ import {
 } from '../../www/src/scenario/lessons/lesson.js';
 import { hasMessage, type Target, targetsOf } from '../../www/src/scenario/presentation/highlight.js';
 import { hasReached, type Moment, type Story } from '../../www/src/scenario/presentation/story.js';
-import { lessonStory, type ScriptedRun, scriptedRun } from '../../www/src/store/story/lesson-story.js';
+import { lessonStory, type ScriptedRun, scriptedRun } from '../../www/src/store/playback/lesson-story.js';
 import { DRAWINGS } from '../../www/src/views/drawings/registry.js';
 import { Losses } from '../../www/src/views/ring/messages/losses.js';
 import { Workshop } from '../../www/src/workshop.js';

@@ -1,9 +1,9 @@
 import { onTestFinished } from 'vitest';
 import type { Cluster } from '../src/engine.js';
+import { moveTo } from '../src/store/playback/pacing.js';
+import { pacedRun } from '../src/store/playback/story.js';
 import { lessonFor } from '../src/store/sources/lessons.js';
 import type { Source } from '../src/store/sources/source.js';
-import { moveTo } from '../src/store/story/pacing.js';
-import { pacedRun } from '../src/store/story/story.js';
 import { openCluster } from './open-cluster.js';
 
 /** A built-in scenario at a step of its lesson. It is disposed of when the test ends. */

@@ -10,8 +10,8 @@ import { displayOf, type StepCaption, withDisplay, withFigureLink } from '../../
 import type { Position } from '../../src/scenario/presentation/story.js';
 import { recordedError } from '../../src/scenario/recorded/reasons.js';
 import { RecordedRun } from '../../src/scenario/recorded/recorded-run.js';
+import { captionMoments } from '../../src/store/playback/story.js';
 import { openSource, type Source } from '../../src/store/sources/source.js';
-import { captionMoments } from '../../src/store/story/story.js';
 import { shownRecording } from './run-link.js';
 
 const MAX_ID = 60;

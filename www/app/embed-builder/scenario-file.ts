@@ -5,7 +5,7 @@ import { Cluster, RaftError } from '../../src/engine.js';
 import { layOut } from '../../src/publish/script/layout-json.js';
 import { isTooLong } from '../../src/store/author-marks.js';
 import { isLoadFailure } from '../../src/store/failure.js';
-import { captionMoments } from '../../src/store/story/story.js';
+import { captionMoments } from '../../src/store/playback/story.js';
 import { type Scripted, scriptOf, withRun, withTitle } from './annotated-scenario.js';
 import { choicesFor, sourceOf } from './choices.js';
 import { shownRecording } from './run-link.js';

@@ -43,7 +43,7 @@ function preloadEngine(element: Element, isChinese: boolean): void {
     !isLink && script !== undefined && !script.startsWith('{') && import('../scenario/text-form/index.js'),
     // A script without captions is looked up among the lessons.
     (script === undefined ? scenario !== null || isLink : !/^\s*>/m.test(script)) &&
-      import('../store/story/lesson-story.js'),
+      import('../store/playback/lesson-story.js'),
     scenario !== null &&
       import('../store/sources/scenarios.js').then(({ scenarioJson, lessonOf }) =>
         Promise.allSettled([lessonOf(scenario), Promise.resolve(scenario).then(scenarioJson)]),

@@ -13,10 +13,10 @@ import { recordedError } from '../scenario/recorded/reasons.js';
 import { type RecordOptions, record } from '../scenario/recorded/record.js';
 import { optionsIn, optionsInFile } from '../scenario/text-form/options.js';
 import { type Attributes, figureOf } from '../shell/markup.js';
+import { runAhead } from '../store/playback/story.js';
 import { shownBranch } from '../store/sharing/shown-branch.js';
 import { onlyTextForm } from '../store/sources/file-text.js';
 import { openSource, type Source } from '../store/sources/source.js';
-import { runAhead } from '../store/story/story.js';
 
 export { toDataUrl } from '../scenario/recorded/figure-file.js';
 

@@ -6,10 +6,10 @@ import { type Ability, can, type Run, type RunWith } from '../engine/run.js';
 import type { Cluster } from '../engine.js';
 import { hasReached, parseMoment } from '../scenario/presentation/story.js';
 import type { Commands } from './commands/commands.js';
+import { moveTo, positionOf } from './playback/pacing.js';
 import type { Player } from './playback/player.js';
+import { captionMoments, pacedRun, resolveMoment } from './playback/story.js';
 import type { Store } from './store.js';
-import { moveTo, positionOf } from './story/pacing.js';
-import { captionMoments, pacedRun, resolveMoment } from './story/story.js';
 
 type PlaybackCommand =
   | ('togglePlay' | 'speed' | 'step' | 'end' | 'seekStep' | 'seekTime' | 'seekStory' | 'moment' | 'mark')

@@ -8,8 +8,8 @@ import {
   withDisplay,
   withDisplayLink,
 } from '../../scenario/presentation/display.js';
+import { captionMoments } from '../../store/playback/story.js';
 import { openSource } from '../../store/sources/source.js';
-import { captionMoments } from '../../store/story/story.js';
 import { subjectOf } from './moment.js';
 
 const GALLERY = readFileSync(new URL('../../../../docs/guide/gallery.md', import.meta.url), 'utf8').split('```raft\n');

@@ -9,12 +9,12 @@ import { MAX_HASH } from '../../engine/formats/link.js';
 import { type Action, type Cluster, STATUS } from '../../engine.js';
 import type { Language } from '../../i18n/index.js';
 import { Operator } from '../../store/live/operator.js';
+import { captionMoments } from '../../store/playback/story.js';
 import { BranchBook } from '../../store/runs/branches.js';
 import { UndoStack } from '../../store/runs/undo-stack.js';
 import { embedPageUrl } from '../../store/sharing/embedding.js';
 import { scenarioNames } from '../../store/sources/scenarios.js';
 import type { Source } from '../../store/sources/source.js';
-import { captionMoments } from '../../store/story/story.js';
 
 const HOME = new URL('https://example.org/');
 

@@ -12,7 +12,7 @@ import { findObstacle } from '../../narration/moves/cluster.js';
 import { describeUnreached } from '../../narration/moves/links.js';
 import { describeMembership } from '../../narration/moves/membership.js';
 import type { Situation } from '../../narration/moves/situation.js';
-import { pictureKey } from '../../store/story/visible-state.js';
+import { pictureKey } from '../../store/playback/visible-state.js';
 import type { CaptionDraft, Topic } from './draft.js';
 import { requestSeries } from './request-series.js';
 import { describeWaiting } from './requests.js';

@@ -12,8 +12,8 @@ import { targetsOf } from '../../scenario/presentation/highlight.js';
 import { leadership } from '../../scenario/text-form/compiler/trial.js';
 import { optionLines } from '../../scenario/text-form/parser/option-lines.js';
 import type { Script } from '../../scenario/text-form/script.js';
+import { runAhead } from '../../store/playback/story.js';
 import { linesOf, openSource, type Source } from '../../store/sources/source.js';
-import { runAhead } from '../../store/story/story.js';
 import { type FigureAttributes, readFigure } from '../record-figure.js';
 import { keptRowWarnings } from './kept-rows.js';
 

@@ -1,5 +1,5 @@
 /**
- * What a figure's player is doing. `store/story/story-player.ts` moves between the phases, and `caption-view.ts` says what each shows.
+ * What a figure's player is doing. `store/playback/story-player.ts` moves between the phases, and `caption-view.ts` says what each shows.
  * A new phase fails the type check until it has a line there and in `IS_PLAYING`.
  *
  * | phase | playing | meaning |

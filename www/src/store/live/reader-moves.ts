@@ -15,10 +15,10 @@ import { type Position, startOf } from '../../scenario/presentation/story.js';
 import { type ButtonLine, buttonsIn, changeMembership } from '../../scenario/text-form/parser/button-line.js';
 import { failureOf, isLoadFailure, loadModule } from '../failure.js';
 import type { MovePlayback, Original } from '../playback/moves.js';
+import { moveTo, positionOf } from '../playback/pacing.js';
 import type { Playback } from '../playback/playback.js';
+import { pacedRun } from '../playback/story.js';
 import type { Store } from '../store.js';
-import { moveTo, positionOf } from '../story/pacing.js';
-import { pacedRun } from '../story/story.js';
 
 /** A move during playback forks the run, and the engine limits the branches. After this many, play goes on in a new cluster. */
 const MAX_BRANCHES = 50;

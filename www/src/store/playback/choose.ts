@@ -2,10 +2,10 @@ import type { Run } from '../../engine/run.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import { lessonFor } from '../sources/lessons.js';
 import type { Store } from '../store.js';
-import { runAhead } from '../story/story.js';
 import { FreePlayback } from './free.js';
 import type { Playback } from './playback.js';
-import { StoryPlayback } from './story.js';
+import { runAhead } from './story.js';
+import { StoryPlayback } from './story-playback.js';
 
 /** Chooses how each run of a store is played, from the element's markup. */
 export class PlaybackChooser {

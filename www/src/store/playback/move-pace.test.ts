@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { compileButtons } from '../../moves/press.js';
-import { positionOf } from '../story/pacing.js';
 import { PLANNED_SPEED, planMovePace } from './move-pace.js';
+import { positionOf } from './pacing.js';
 
 /** The seconds for which a press plays, in total and while S1 has a joint configuration. */
 async function secondsOf(lines: string): Promise<{ total: number; joint: number }> {

@@ -11,11 +11,11 @@ import { describeCluster, type Narration, type narrate, type UserMove } from '..
 import type { Controls } from '../../narration/moves/situation.js';
 import type { Story } from '../../scenario/presentation/story.js';
 import type { Store } from '../store.js';
-import { moveTo, positionOf } from '../story/pacing.js';
-import { pacedRun } from '../story/story.js';
 import { PLANNED_SPEED, planMovePace } from './move-pace.js';
+import { moveTo, positionOf } from './pacing.js';
 import { Playback } from './playback.js';
 import { MAX_SPEED } from './player.js';
+import { pacedRun } from './story.js';
 
 export { takeOver } from '../../moves/take-over.js';
 export { narrate } from '../../narration/moves/narrate.js';

@@ -5,7 +5,7 @@ import { captionOf } from '../../scenario/presentation/caption.js';
 import { type FigureOptions, showsText } from '../../scenario/presentation/figure.js';
 import { type Moment, momentAt, type Stop, type Story } from '../../scenario/presentation/story.js';
 import type { Store } from '../store.js';
-import { readingMs } from '../story/story-player.js';
+import { readingMs } from './story-player.js';
 
 /** The default playback speed. Above it, playback rests at a caption for less than its reading time. */
 const READING_SPEED = 0.04;

@@ -3,9 +3,9 @@ import type { Run } from '../../engine/run.js';
 import { onSettledChange } from '../../engine/settled-change.js';
 import { PlayableRun } from '../live/playable.js';
 import { type Going, Player } from '../playback/player.js';
+import { pacedRun } from '../playback/story.js';
+import { StoryPlayer } from '../playback/story-player.js';
 import type { Store } from '../store.js';
-import { pacedRun } from '../story/story.js';
-import { StoryPlayer } from '../story/story-player.js';
 import { RunMonitor } from './run-monitor.js';
 import { RunSummary } from './run-summary.js';
 

@@ -1,7 +1,7 @@
 import '../../engine/wording/catalog.js';
 import { pageError } from '../../scenario/reasons.js';
 import { RecordedRun } from '../../scenario/recorded/recorded-run.js';
-import { withRecordedStory } from '../story/recorded-story.js';
+import { withRecordedStory } from '../playback/recorded-story.js';
 
 /**
  * Opens a recorded run at its first step. Throws if `isRuleOn`, the page's setting of the rule that the scenario is about,

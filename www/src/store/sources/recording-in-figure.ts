@@ -4,7 +4,7 @@ import { can } from '../../engine/run.js';
 import { type FigureOptions, viewsIn } from '../../scenario/presentation/figure.js';
 import { timeIn } from '../../scenario/presentation/story.js';
 import type { RecordedRun } from '../../scenario/recorded/recorded-run.js';
-import { withRecordedStory } from '../story/recorded-story.js';
+import { withRecordedStory } from '../playback/recorded-story.js';
 
 /** Whether the run has what the figure's views need, and lasts as long as the figure. */
 export function canServeFigure(run: RecordedRun, { show, start, end, rest = null, loop }: FigureOptions): boolean {

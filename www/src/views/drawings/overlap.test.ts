@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { atLessonStep } from '../../../testing/lesson-step.js';
 import { en } from '../../i18n/en/index.js';
+import { moveTo } from '../../store/playback/pacing.js';
+import { pacedRun } from '../../store/playback/story.js';
 import { openBaseline } from '../../store/sources/contrast-source.js';
 import { lessonFor } from '../../store/sources/lessons.js';
-import { moveTo } from '../../store/story/pacing.js';
-import { pacedRun } from '../../store/story/story.js';
 import { ANYWHERE } from './drawing.js';
 import { drawing, type OverlapFacts, overlapFacts } from './overlap.js';
 

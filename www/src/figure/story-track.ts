@@ -1,14 +1,14 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { termStarts } from '../../analysis/events/terms.js';
-import { type Marker, termTint } from '../../analysis/index.js';
-import type { CoreStrings } from '../../i18n/index.js';
-import type { ComingCaption } from '../../scenario/presentation/caption-view.js';
-import { endOf, momentAt, type Position, placeOf, type Story } from '../../scenario/presentation/story.js';
-import { isComposing } from '../../util/key-event.js';
-import { icon } from '../icons.js';
-import { dispatch } from '../view.js';
-import { ignoreScrollingTouch } from './slider-touch.js';
+import { termStarts } from '../analysis/events/terms.js';
+import { type Marker, termTint } from '../analysis/index.js';
+import type { CoreStrings } from '../i18n/index.js';
+import type { ComingCaption } from '../scenario/presentation/caption-view.js';
+import { endOf, momentAt, type Position, placeOf, type Story } from '../scenario/presentation/story.js';
+import { ignoreScrollingTouch } from '../ui/controls/slider-touch.js';
+import { icon } from '../ui/icons.js';
+import { dispatch } from '../ui/view.js';
+import { isComposing } from '../util/key-event.js';
 
 export interface TrackProps {
   t: CoreStrings;

@@ -6,7 +6,7 @@ import {
   type Story,
   startOf,
 } from '../../scenario/presentation/story.js';
-import type { Playable } from '../playback/player.js';
+import type { Playable } from './player.js';
 
 /** A run whose pace can be planned. */
 export interface PacedRun extends Playable {

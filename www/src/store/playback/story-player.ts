@@ -9,8 +9,8 @@ import {
   type Story,
   startOf,
 } from '../../scenario/presentation/story.js';
-import type { Playable } from '../playback/player.js';
 import { advanceWithin, moveAlong } from './pacing.js';
+import type { Playable } from './player.js';
 
 const MAX_LEAD = { ofRest: 0.25, ofAction: 0.5 };
 
