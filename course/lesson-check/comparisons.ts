@@ -9,7 +9,7 @@ import { type ComparisonViews, comparisonViews, viewOfFact } from '../../www/src
 import { type Bilingual, type Comparison, type Lesson, versusOf } from '../../www/src/scenario/lessons/lesson.js';
 import { type Highlight, parseHighlight, reveals, targetsOf } from '../../www/src/scenario/presentation/highlight.js';
 import type { Moment } from '../../www/src/scenario/presentation/story.js';
-import { readData } from '../../www/src/ui/cluster/facts.js';
+import { readData } from '../../www/src/views/shared/cluster/facts.js';
 import type { OpenedRun } from './check.js';
 
 /** Collects what one side shows while its run is played. */

@@ -1,7 +1,7 @@
 // Numbers are written as `Intl` writes them.
 
 import { expect, test } from 'vitest';
-import { stringsOf } from '../sandbox/lab/metrics/strings.js';
+import { stringsOf } from '../views/metrics/strings.js';
 import { decimal, tenths } from './numbers.js';
 
 const en = stringsOf({ tag: 'en' });

@@ -1,7 +1,6 @@
 // How the views draw entries that are kept beside a snapshot, and a snapshot that is being restored. Semicolons separate lines.
 
 import { expect, test } from 'vitest';
-import { snapshotProgress } from '../ui/cluster/facts.js';
 import type { Mark } from '../ui/graphics/marks.js';
 import { measure } from '../ui/graphics/text.js';
 import type { Language } from '../util/language.js';
@@ -9,6 +8,7 @@ import { layOutStep } from '../views/rows/layout/step.js';
 import { drawRows } from '../views/rows/rows.js';
 import { sequenceOf, traceOf } from '../views/sequence/rows.js';
 import { describeRows } from '../views/sequence/sequence.js';
+import { snapshotProgress } from '../views/shared/cluster/facts.js';
 import { record } from './markdown/recorder.js';
 import { stillAt } from './picture/picture.js';
 import { LIGHT } from './poster/colours.js';

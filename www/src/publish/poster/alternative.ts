@@ -11,11 +11,11 @@ import { appearance } from '../../analysis/index.js';
 import { namesIn } from '../../i18n/named.js';
 import { isInventedCommit } from '../../scenario/given-logs.js';
 import type { Overwritten } from '../../scenario/presentation/log-cells.js';
-import { findPartitionGroups } from '../../ui/cluster/facts.js';
 import { describeServer } from '../../ui/describe-server.js';
-import { drawnLog } from '../../ui/logs/kept-entries.js';
 import { languageIn } from '../../util/language.js';
 import type { Arrow } from '../../views/diagram/history.js';
+import { findPartitionGroups } from '../../views/shared/cluster/facts.js';
+import { drawnLog } from '../../views/shared/logs/kept-entries.js';
 import type { PosterMoment } from './view.js';
 
 /** Of a longer log, the last entries are read out. */

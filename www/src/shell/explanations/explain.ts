@@ -9,10 +9,10 @@ import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { type GivenLogs, isGivenEntry } from '../../scenario/given-logs.js';
 import { type IndexPointer, LETTER, type Overwritten } from '../../scenario/presentation/log-cells.js';
-import { drawnLog } from '../../ui/logs/kept-entries.js';
-import { describeWindow } from '../../ui/logs/labels.js';
 import { languageIn } from '../../util/language.js';
 import { shorten } from '../../util/shorten.js';
+import { drawnLog } from '../../views/shared/logs/kept-entries.js';
+import { describeWindow } from '../../views/shared/logs/labels.js';
 import { WORDS, type Words } from './strings.js';
 
 export interface Explanation {

@@ -12,8 +12,8 @@ import {
 } from '../../scenario/presentation/log-cells.js';
 import { widthOf } from '../../ui/graphics/letters.js';
 import { fittedNames, nameWidth } from '../../ui/graphics/names.js';
-import { linesOfLabel } from '../../ui/logs/labels.js';
-import { type SnapshotForm, snapshotForms } from '../../ui/logs/snapshots.js';
+import { linesOfLabel } from '../shared/logs/labels.js';
+import { type SnapshotForm, snapshotForms } from '../shared/logs/snapshots.js';
 
 /** The font size of a cell, as in logs.css, with a margin for wide fonts. */
 export const FONT_PX = 12;

@@ -14,8 +14,8 @@ import {
   roleLetter,
 } from '../../scenario/presentation/log-cells.js';
 import { looksOf } from '../../ui/log-keys.js';
-import { linesOfLabel } from '../../ui/logs/labels.js';
 import { shortened } from '../../util/shorten.js';
+import { linesOfLabel } from '../shared/logs/labels.js';
 import { type Axis, lengthOf } from './axis.js';
 import {
   type Columns,

@@ -3,7 +3,7 @@ import { isSafetyRule } from '../../analysis/cluster/rules.js';
 import { appearance, type FrameServer, type RuleName } from '../../analysis/index.js';
 import { entryIn } from '../../analysis/logs/entry-history.js';
 import type { RunState } from '../../engine/run.js';
-import type { LogHistory } from '../../ui/logs/log-history.js';
+import type { LogHistory } from '../shared/logs/log-history.js';
 
 /** By server: the first entry that conflicts with the log of `reference`. */
 export function firstConflicts(run: RunState, reference: FrameServer, history: LogHistory): Map<number, number | null> {

@@ -6,7 +6,7 @@ import type { ClientFact, Loss } from '../../analysis/ring-facts.js';
 import { atHead, type Run } from '../../engine/run.js';
 import { type Highlight, hasClient, hasServer } from '../../scenario/presentation/highlight.js';
 import type { Story } from '../../scenario/presentation/story.js';
-import type { MessageFilter } from '../../ui/cluster/at-rest.js';
+import type { MessageFilter } from '../shared/cluster/at-rest.js';
 import { countsVoters } from './voters/room.js';
 
 /** The servers that have joined by the end of the run, if any is still to join. Their seats are kept from the start. */

@@ -10,14 +10,14 @@ import { serverNames } from '../../i18n/named.js';
 import type { Display } from '../../scenario/presentation/display.js';
 import { hides } from '../../scenario/presentation/hide.js';
 import { hasClient, hasServer, reveals } from '../../scenario/presentation/highlight.js';
-import { findPartitionGroups, NO_STATE, type StageData, snapshotProgress } from '../../ui/cluster/facts.js';
 import type { PlacedCallout } from '../../ui/graphics/callout.js';
+import { findPartitionGroups, NO_STATE, type StageData, snapshotProgress } from '../shared/cluster/facts.js';
 import type { Geometry, LayoutPlan } from './geometry/geometry.js';
 import { isQuiet } from './in-post.js';
-import { type KeyLabel, quorumKey, timerKey, wallLabel } from './input/keys.js';
 import { abbreviator } from './labels/abbreviate.js';
 import { anchorsOf, placeAnnotations } from './labels/annotations.js';
 import type { DrawnLabel, LabelContext } from './labels/drawn-label.js';
+import { type KeyLabel, quorumKey, timerKey, wallLabel } from './labels/legends.js';
 import { fitInscriptions, hasLongName, type Inscriptions } from './labels/names.js';
 import { noteLanePx } from './labels/note-lane.js';
 import {

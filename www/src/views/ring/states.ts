@@ -1,7 +1,7 @@
 // Gives each server's state one label, in the fullest form that has room beside all of them. This runs after all other labels are placed.
 
-import type { MachineState, StateValue } from '../../ui/cluster/facts.js';
 import { entryText, MAX_LENGTH } from '../../ui/request-text.js';
+import type { MachineState, StateValue } from '../shared/cluster/facts.js';
 import { type Geometry, lineHeight, type Point, serverPosition } from './geometry/geometry.js';
 import { distance } from './geometry/walls.js';
 import type { LabelContext } from './labels/drawn-label.js';

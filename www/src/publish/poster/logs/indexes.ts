@@ -4,8 +4,8 @@ import { appearance, type FrameServer, isSpare } from '../../../analysis/index.j
 import { serverNames } from '../../../i18n/named.js';
 import { type Detail, reveals } from '../../../scenario/presentation/highlight.js';
 import { fittedNames } from '../../../ui/graphics/names.js';
-import { commitsOf } from '../../../ui/logs/commits.js';
 import { indexFacts } from '../../../views/drawings/indexes.js';
+import { commitsOf } from '../../../views/shared/logs/commits.js';
 import { sentences } from '../alternative.js';
 import { type Block, column, EMPTY, framed, padded, paragraph, row } from '../blocks.js';
 import { LIGHT } from '../colours.js';

@@ -3,10 +3,10 @@
 import { drawnServers, readMembership } from '../../../analysis/cluster/membership.js';
 import { reveals } from '../../../scenario/presentation/highlight.js';
 import { measure } from '../../../ui/graphics/text.js';
-import { commitsOf } from '../../../ui/logs/commits.js';
-import { linesOfLabel } from '../../../ui/logs/labels.js';
-import { contextAt } from '../../../ui/logs/step-context.js';
 import { readStoryLogs } from '../../../views/logs/post/story.js';
+import { commitsOf } from '../../../views/shared/logs/commits.js';
+import { linesOfLabel } from '../../../views/shared/logs/labels.js';
+import { contextAt } from '../../../views/shared/logs/step-context.js';
 import { chip, isDrawn } from '../blocks.js';
 import { drawRequests } from '../clients.js';
 import type { PosterMoment } from '../view.js';

@@ -6,7 +6,6 @@ import { hatchLines } from '../../../ui/graphics/hatching.js';
 import { box, type Mark, n, type PathMark, path } from '../../../ui/graphics/marks.js';
 import { measure } from '../../../ui/graphics/text.js';
 import { type EntryLook, isEntryLook, looksOf } from '../../../ui/log-keys.js';
-import { struckParts } from '../../../ui/logs/labels.js';
 import { type LegendItem, type PlacedLegend, SAMPLE_GAP, STRUCK_SAMPLE } from '../../../views/logs/post/legend.js';
 import {
   cellPxOf,
@@ -25,6 +24,7 @@ import {
   type DrawnRow,
   EDGE_SIGNS,
 } from '../../../views/logs/post/step.js';
+import { struckParts } from '../../../views/shared/logs/labels.js';
 import { moved } from '../blocks.js';
 import { LIGHT, tintOf } from '../colours.js';
 import { BOLD, label, type PosterMoment, QUIET } from '../view.js';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { MESSAGE_KIND } from '../../../engine/frame.js';
 import type { FigureOptions } from '../../../scenario/presentation/figure.js';
 import { figureOf } from '../../../shell/markup.js';
-import { messagesAtRest } from '../../../ui/cluster/at-rest.js';
+import { messagesAtRest } from '../../../views/shared/cluster/at-rest.js';
 import { asElement, runsIn } from '../../bake/recording.js';
 import { record } from '../../markdown/recorder.js';
 import { stillOf } from '../moment.js';

@@ -5,7 +5,7 @@ import type { Run } from '../../../engine/run.js';
 import type { Strings } from '../../../i18n/index.js';
 import type { LogState } from '../../../scenario/presentation/log-cells.js';
 import type { Store } from '../../../store/store.js';
-import type { LogHistory } from '../../../ui/logs/log-history.js';
+import type { LogHistory } from '../../shared/logs/log-history.js';
 import { contains, type Span } from '../axis.js';
 
 /** Some indexes of some logs, and why they matter. */

@@ -11,9 +11,9 @@ import { type Action, Cluster, type FrameServer, RaftError, type RuleName } from
 import { en as t } from '../../../i18n/en/index.js';
 import { NO_HIGHLIGHT } from '../../../scenario/presentation/highlight.js';
 import { cellsOf, type LogRow } from '../../../scenario/presentation/log-cells.js';
-import { withDiscarded } from '../../../ui/logs/kept-entries.js';
-import { LogHistory } from '../../../ui/logs/log-history.js';
-import { readLogs } from '../../../ui/logs/read.js';
+import { withDiscarded } from '../../shared/logs/kept-entries.js';
+import { LogHistory } from '../../shared/logs/log-history.js';
+import { readLogs } from '../../shared/logs/read.js';
 import { evenWindow, extentOf, lastFirst, lastOf, type Span } from '../axis.js';
 import { firstConflicts, hasLogMatching } from '../log-conflicts.js';
 import { describeBand } from './band.js';

@@ -2,7 +2,7 @@
 
 import type { CoreStrings } from '../../../i18n/index.js';
 import type { LogRow } from '../../../scenario/presentation/log-cells.js';
-import { snapshotForms } from '../../../ui/logs/snapshots.js';
+import { snapshotForms } from '../../shared/logs/snapshots.js';
 import { contains, type Span } from '../axis.js';
 import type { StepNeeds } from './needs.js';
 import {

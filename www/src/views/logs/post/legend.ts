@@ -9,7 +9,7 @@ import {
 } from '../../../scenario/presentation/log-cells.js';
 import { abridged } from '../../../ui/graphics/abridge.js';
 import { type Key, keysOf, sampleTerm, TRACE_KEYS, UNUSUAL_LOOKS } from '../../../ui/log-keys.js';
-import type { StepContext } from '../../../ui/logs/step-context.js';
+import type { StepContext } from '../../shared/logs/step-context.js';
 import { EDGE_PX, LEGEND_LINES, LETTER_PX, type LogsLayout, SMALL } from './plan.js';
 import type { DrawnRow } from './step.js';
 

@@ -5,9 +5,9 @@ import type { FrameServer } from '../../../analysis/index.js';
 import type { Run } from '../../../engine/run.js';
 import { hasEntry } from '../../../scenario/presentation/highlight.js';
 import { cellsOf, type LogRow, revealedMarks } from '../../../scenario/presentation/log-cells.js';
-import type { LogHistory } from '../../../ui/logs/log-history.js';
-import { readLogs } from '../../../ui/logs/read.js';
-import type { StepContext } from '../../../ui/logs/step-context.js';
+import type { LogHistory } from '../../shared/logs/log-history.js';
+import { readLogs } from '../../shared/logs/read.js';
+import type { StepContext } from '../../shared/logs/step-context.js';
 import { addEntry, columnAt, type StoryColumn, type StoryLogs, type Subjects, subjectsAt } from './story.js';
 
 /** This many columns are read on each side of a wanted one, which is more than a window has. */

@@ -4,7 +4,7 @@ import { abridged, OMITTED } from '../../../ui/graphics/abridge.js';
 import type { Measure } from '../../../ui/graphics/measure.js';
 import { fittedNames } from '../../../ui/graphics/names.js';
 import { wrapped } from '../../../ui/graphics/text.js';
-import { linesOfLabel } from '../../../ui/logs/labels.js';
+import { linesOfLabel } from '../../shared/logs/labels.js';
 import type { Span } from '../axis.js';
 import type { StoryColumn, StoryEntry, StoryLogs } from './story.js';
 

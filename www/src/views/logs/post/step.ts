@@ -15,10 +15,10 @@ import {
   revealedMarks,
 } from '../../../scenario/presentation/log-cells.js';
 import { abridged, OMITTED } from '../../../ui/graphics/abridge.js';
-import type { LogHistory } from '../../../ui/logs/log-history.js';
-import { readLogs } from '../../../ui/logs/read.js';
-import { snapshotForms } from '../../../ui/logs/snapshots.js';
-import { labelsInPost, type StepContext } from '../../../ui/logs/step-context.js';
+import type { LogHistory } from '../../shared/logs/log-history.js';
+import { readLogs } from '../../shared/logs/read.js';
+import { snapshotForms } from '../../shared/logs/snapshots.js';
+import { labelsInPost, type StepContext } from '../../shared/logs/step-context.js';
 import type { Span } from '../axis.js';
 import { type LegendItem, legendOf } from './legend.js';
 import {

@@ -15,9 +15,9 @@ import {
 } from '../../../scenario/presentation/log-cells.js';
 import { endOf, momentAt, type Story, startOf } from '../../../scenario/presentation/story.js';
 import { describeLogRow } from '../../../ui/describe-server.js';
-import { drawnLog, lastDiscardedIndex } from '../../../ui/logs/kept-entries.js';
-import { aliasOf, describeShown, progressOf } from '../../../ui/logs/read.js';
-import { contextAt, highlightOf, isNamedIn, labelsInPost, type StepContext } from '../../../ui/logs/step-context.js';
+import { drawnLog, lastDiscardedIndex } from '../../shared/logs/kept-entries.js';
+import { aliasOf, describeShown, progressOf } from '../../shared/logs/read.js';
+import { contextAt, highlightOf, isNamedIn, labelsInPost, type StepContext } from '../../shared/logs/step-context.js';
 
 /** At one step, this many entries are read from the end of each log, and as many from each highlighted range. */
 const MAX_ENTRIES = 128;

@@ -5,7 +5,7 @@ import { termTint } from '../../../analysis/index.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import { hasStrip, LETTER, roleLetter } from '../../../scenario/presentation/log-cells.js';
 import { isEntryLook, looksOf, SAMPLES } from '../../../ui/log-keys.js';
-import { struckParts } from '../../../ui/logs/labels.js';
+import { struckParts } from '../../shared/logs/labels.js';
 import type { Place } from '../cursor.js';
 import { type LegendItem, STRUCK_SAMPLE } from './legend.js';
 import type { LogsLayout } from './plan.js';

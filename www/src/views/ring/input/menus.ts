@@ -15,8 +15,8 @@ import { stagingLabels } from '../../../i18n/staging.js';
 import { idleClient } from '../../../moves/idle-client.js';
 import { isOffered } from '../../../moves/staging/offer.js';
 import type { Command } from '../../../store/commands/commands.js';
-import { findPartitionGroups } from '../../../ui/cluster/facts.js';
 import type { MenuContent, MenuItem } from '../../../ui/controls/menu.js';
+import { findPartitionGroups } from '../../shared/cluster/facts.js';
 
 const DELAY_MS = 50;
 const KEPT_ENTRIES = 2;

@@ -1,9 +1,9 @@
 // Shortens the keys and values of one drawing, so that different ones never look equal.
 
 import type { ClientFact } from '../../../analysis/ring-facts.js';
-import type { StageData } from '../../../ui/cluster/facts.js';
 import { graphemes } from '../../../util/graphemes.js';
 import { shorten } from '../../../util/shorten.js';
+import type { StageData } from '../../shared/cluster/facts.js';
 
 /** Returns a text whole, or with about `length` characters. Both ends stay, so that a cut number reads as no other. */
 export type Abbreviate = (text: string, length: number) => string;

@@ -5,8 +5,8 @@ import { type Frame, type FrameMessage, KIND_NAMES } from '../../../analysis/ind
 import type { DesignLabels } from '../../../analysis/ring-facts.js';
 import { STATUS } from '../../../engine/frame.js';
 import { type Highlight, hasMessage, notedIn, reveals } from '../../../scenario/presentation/highlight.js';
-import type { MessageFilter } from '../../../ui/cluster/at-rest.js';
-import type { StageData } from '../../../ui/cluster/facts.js';
+import type { MessageFilter } from '../../shared/cluster/at-rest.js';
+import type { StageData } from '../../shared/cluster/facts.js';
 import { type Geometry, lane, type Point, WIDE } from '../geometry/geometry.js';
 import { between, distance, firstWall } from '../geometry/walls.js';
 import type { DrawnLabel, LabelContext } from '../labels/drawn-label.js';

@@ -18,7 +18,7 @@ import { RunWriter } from '../../../scenario/recorded/writer.js';
 import { describeServer } from '../../../ui/describe-server.js';
 import { THEME } from '../../../ui/graphics/mark-view.js';
 import { measure } from '../../../ui/graphics/text.js';
-import { describeWindow, type EntryDescription } from '../../../ui/logs/labels.js';
+import { describeWindow, type EntryDescription } from '../../shared/logs/labels.js';
 import { type VoterRow, voterFacts } from './facts.js';
 import { mostRows, rowsIn, voterGroups } from './room.js';
 import { drawVoterTable } from './table.js';

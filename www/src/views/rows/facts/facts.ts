@@ -24,12 +24,12 @@ import type { LogRow, SnapshotFacts } from '../../../scenario/presentation/log-c
 import type { Story } from '../../../scenario/presentation/story.js';
 import { markersOf } from '../../../store/queries/marker-feed.js';
 import { QuorumFinder } from '../../../store/queries/quorum-finder.js';
-import { findPartitionGroups, snapshotProgress, snapshotsWritten } from '../../../ui/cluster/facts.js';
-import { withRefusedChange } from '../../../ui/cluster/refused-change.js';
 import { describeServer, type ServerDescription } from '../../../ui/describe-server.js';
-import { drawnLog } from '../../../ui/logs/kept-entries.js';
-import { progressOf } from '../../../ui/logs/read.js';
-import type { SnapshotState } from '../../../ui/logs/snapshots.js';
+import { findPartitionGroups, snapshotProgress, snapshotsWritten } from '../../shared/cluster/facts.js';
+import { withRefusedChange } from '../../shared/cluster/refused-change.js';
+import { drawnLog } from '../../shared/logs/kept-entries.js';
+import { progressOf } from '../../shared/logs/read.js';
+import type { SnapshotState } from '../../shared/logs/snapshots.js';
 import { range, unique } from '../lists.js';
 import { wordsOf } from '../strings.js';
 import { snapshotOf } from './snapshots.js';

@@ -2,7 +2,7 @@
 
 import type { FrameServer } from '../../../analysis/index.js';
 import type { Run } from '../../../engine/run.js';
-import { findSnapshotState, type SnapshotState, snapshotKey } from '../../../ui/logs/snapshots.js';
+import { findSnapshotState, type SnapshotState, snapshotKey } from '../../shared/logs/snapshots.js';
 
 const found = new WeakMap<Run, Map<string, SnapshotState | null>>();
 

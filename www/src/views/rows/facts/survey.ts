@@ -3,9 +3,9 @@
 import { reveals, targetsOf } from '../../../scenario/presentation/highlight.js';
 import { endOf, momentAt, type Story, startOf } from '../../../scenario/presentation/story.js';
 import { markersOf } from '../../../store/queries/marker-feed.js';
-import { drawnLog } from '../../../ui/logs/kept-entries.js';
-import { describeShown } from '../../../ui/logs/read.js';
-import { highlightOf, labelsInPost } from '../../../ui/logs/step-context.js';
+import { drawnLog } from '../../shared/logs/kept-entries.js';
+import { describeShown } from '../../shared/logs/read.js';
+import { highlightOf, labelsInPost } from '../../shared/logs/step-context.js';
 import { groupsOf, unique } from '../lists.js';
 import { type EntryText, isBlank, RECENT_ENTRIES } from './entries.js';
 import { type Facts, type RowsScene, readFacts } from './facts.js';

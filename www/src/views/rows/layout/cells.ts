@@ -2,7 +2,7 @@
 
 import { abridged } from '../../../ui/graphics/abridge.js';
 import type { Measure } from '../../../ui/graphics/measure.js';
-import { twoLines } from '../../../ui/logs/labels.js';
+import { twoLines } from '../../shared/logs/labels.js';
 import { type EntryText, pairOf } from '../facts/entries.js';
 import { most } from '../lists.js';
 import { FONT } from './view.js';

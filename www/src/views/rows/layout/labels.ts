@@ -3,7 +3,7 @@
 import { serverNames } from '../../../i18n/named.js';
 import { hides } from '../../../scenario/presentation/hide.js';
 import { fittedNames } from '../../../ui/graphics/names.js';
-import { aliasOf } from '../../../ui/logs/read.js';
+import { aliasOf } from '../../shared/logs/read.js';
 import type { Content } from '../facts/content.js';
 import { leadsOrCampaigns, type RowsScene, type ServerFacts } from '../facts/facts.js';
 import type { Sample } from '../facts/survey.js';

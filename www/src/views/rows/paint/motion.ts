@@ -1,8 +1,8 @@
 // Paints what changes between steps: the messages, the legend that names them, and the election timers.
 
 import { hides } from '../../../scenario/presentation/hide.js';
-import { timerOf } from '../../../ui/cluster/server-shapes.js';
 import type { Mark } from '../../../ui/graphics/marks.js';
+import { timerOf } from '../../shared/cluster/server-shapes.js';
 import { readTraffic } from '../facts/traffic.js';
 import { placeAnnotations } from '../layout/annotations.js';
 import { type Capsule, placeCapsules } from '../layout/capsules.js';

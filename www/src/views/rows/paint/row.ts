@@ -2,8 +2,8 @@
 
 import { countVoters, type VoterCount } from '../../../analysis/cluster/majority.js';
 import { hasServer, reveals } from '../../../scenario/presentation/highlight.js';
-import { shapeOf, signOf } from '../../../ui/cluster/server-shapes.js';
 import { abridged } from '../../../ui/graphics/abridge.js';
+import { shapeOf, signOf } from '../../shared/cluster/server-shapes.js';
 import { leadsOrCampaigns, type ServerFacts } from '../facts/facts.js';
 import { RIGHT_MARGIN_PX, SHAPE_MARGIN_PX } from '../layout/horizontal.js';
 import { TERM_GAP_PX, termPx } from '../layout/labels.js';

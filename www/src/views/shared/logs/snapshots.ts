@@ -1,11 +1,11 @@
 // What a snapshot holds, and what its cell says.
 
-import { lastReset } from '../../analysis/cluster/disks.js';
-import type { FrameServer } from '../../analysis/index.js';
-import { isRestoring } from '../../engine/frame.js';
-import { atHead, can, type Run } from '../../engine/run.js';
-import type { CoreStrings } from '../../i18n/index.js';
-import type { SnapshotFacts } from '../../scenario/presentation/log-cells.js';
+import { lastReset } from '../../../analysis/cluster/disks.js';
+import type { FrameServer } from '../../../analysis/index.js';
+import { isRestoring } from '../../../engine/frame.js';
+import { atHead, can, type Run } from '../../../engine/run.js';
+import type { CoreStrings } from '../../../i18n/index.js';
+import type { SnapshotFacts } from '../../../scenario/presentation/log-cells.js';
 
 export interface SnapshotState {
   pairs: [key: string, value: string][];

@@ -1,6 +1,6 @@
 import { scaleLinear } from 'd3-scale';
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import type { PanelStrings } from '../../../i18n/index.js';
+import type { PanelStrings } from '../../i18n/index.js';
 import { type Chart, LEVELS, otherAt, valueAt } from './charts.js';
 import { DASHES } from './figure.js';
 import { stringsOf } from './strings.js';

@@ -1,12 +1,12 @@
 // What a post's caption means for the logs at one step.
 
-import type { LogEntryView } from '../../analysis/index.js';
-import type { Run } from '../../engine/run.js';
-import type { CoreStrings } from '../../i18n/index.js';
-import type { GivenLogs } from '../../scenario/given-logs.js';
-import { displayOf } from '../../scenario/presentation/display.js';
-import { captionHighlights, type Highlight } from '../../scenario/presentation/highlight.js';
-import { type Moment, momentAt, type Position, type Story, startOf } from '../../scenario/presentation/story.js';
+import type { LogEntryView } from '../../../analysis/index.js';
+import type { Run } from '../../../engine/run.js';
+import type { CoreStrings } from '../../../i18n/index.js';
+import type { GivenLogs } from '../../../scenario/given-logs.js';
+import { displayOf } from '../../../scenario/presentation/display.js';
+import { captionHighlights, type Highlight } from '../../../scenario/presentation/highlight.js';
+import { type Moment, momentAt, type Position, type Story, startOf } from '../../../scenario/presentation/story.js';
 
 /** What a step is shown with. */
 export interface StepContext {

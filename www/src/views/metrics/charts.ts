@@ -1,7 +1,7 @@
 import { bisector, max, nice } from 'd3-array';
-import type { MetricsReport } from '../../../analysis/index.js';
-import type { PanelStrings } from '../../../i18n/index.js';
-import type { ChartId } from '../../../scenario/presentation/highlight.js';
+import type { MetricsReport } from '../../analysis/index.js';
+import type { PanelStrings } from '../../i18n/index.js';
+import type { ChartId } from '../../scenario/presentation/highlight.js';
 import { stringsOf } from './strings.js';
 
 export type Points = readonly (readonly [number, number])[];

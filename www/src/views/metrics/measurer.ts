@@ -1,7 +1,7 @@
-import { isSpare, type MetricsReport } from '../../../analysis/index.js';
-import type { ClusterState } from '../../../engine/cluster.js';
-import type { BranchView, Cluster } from '../../../engine.js';
-import type { Notes, Resumable } from '../../../store/panel-state.js';
+import { isSpare, type MetricsReport } from '../../analysis/index.js';
+import type { ClusterState } from '../../engine/cluster.js';
+import type { BranchView, Cluster } from '../../engine.js';
+import type { Notes, Resumable } from '../../store/panel-state.js';
 import type { MetricsState, Overlay } from './metrics.js';
 import { type MetricsNotes, metricsNotes, type Pin } from './metrics-notes.js';
 

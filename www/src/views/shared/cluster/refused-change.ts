@@ -1,9 +1,9 @@
 // A refused membership change leaves no entry, so the views show it like a client's request.
 
-import type { Action, Marker, OperationView } from '../../analysis/index.js';
-import type { ClientFact } from '../../analysis/ring-facts.js';
-import type { RunState } from '../../engine/run.js';
-import type { CoreStrings } from '../../i18n/index.js';
+import type { Action, Marker, OperationView } from '../../../analysis/index.js';
+import type { ClientFact } from '../../../analysis/ring-facts.js';
+import type { RunState } from '../../../engine/run.js';
+import type { CoreStrings } from '../../../i18n/index.js';
 
 const OPERATOR_ACTIONS: readonly Action['type'][] = ['changeMembership', 'wipe', 'force'];
 /** A refusal is among this many events after its request. */

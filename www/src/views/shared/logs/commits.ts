@@ -1,7 +1,7 @@
 // Which commit marks the logs show. Those of the history behind given logs are invented, so they are left out.
 
-import type { LogEntryView, LogWindow } from '../../analysis/index.js';
-import { type GivenLogs, isInventedCommit } from '../../scenario/given-logs.js';
+import type { LogEntryView, LogWindow } from '../../../analysis/index.js';
+import { type GivenLogs, isInventedCommit } from '../../../scenario/given-logs.js';
 import type { LogHistory } from './log-history.js';
 
 export interface Commits {

@@ -1,7 +1,7 @@
 // Reads a part of all logs from a run, for the view and for a poster.
 
-import { drawnServers, type MemberStatus, readMembership } from '../../analysis/cluster/membership.js';
-import { isOldLeader, newestServer } from '../../analysis/cluster/newest.js';
+import { drawnServers, type MemberStatus, readMembership } from '../../../analysis/cluster/membership.js';
+import { isOldLeader, newestServer } from '../../../analysis/cluster/newest.js';
 import {
   appearance,
   type Frame,
@@ -9,13 +9,13 @@ import {
   isSpare,
   type LogEntryView,
   type LogWindow,
-} from '../../analysis/index.js';
-import type { Run, RunState } from '../../engine/run.js';
-import type { CoreStrings } from '../../i18n/index.js';
-import { type GivenLogs, isGivenEntry } from '../../scenario/given-logs.js';
-import { type Highlight, hasEntry, reveals, targetsOf } from '../../scenario/presentation/highlight.js';
-import type { DrawnLog, LogRow, LogState, Overwritten } from '../../scenario/presentation/log-cells.js';
-import { describeLogRow } from '../describe-server.js';
+} from '../../../analysis/index.js';
+import type { Run, RunState } from '../../../engine/run.js';
+import type { CoreStrings } from '../../../i18n/index.js';
+import { type GivenLogs, isGivenEntry } from '../../../scenario/given-logs.js';
+import { type Highlight, hasEntry, reveals, targetsOf } from '../../../scenario/presentation/highlight.js';
+import type { DrawnLog, LogRow, LogState, Overwritten } from '../../../scenario/presentation/log-cells.js';
+import { describeLogRow } from '../../../ui/describe-server.js';
 import { commitsOf } from './commits.js';
 import { drawnLog, lastDiscardedIndex } from './kept-entries.js';
 import { describeEntry, describeWindow, type EntryDescription } from './labels.js';

@@ -3,13 +3,13 @@
 import { type SVGTemplateResult, svg } from 'lit';
 import type { Frame } from '../../../analysis/index.js';
 import type { Quorums } from '../../../analysis/ring-facts.js';
-import { type TimerKind, timerOf } from '../../../ui/cluster/server-shapes.js';
+import { type TimerKind, timerOf } from '../../shared/cluster/server-shapes.js';
 import type { Point } from '../geometry/geometry.js';
-import type { DrawnLabel, LabelContext } from '../labels/drawn-label.js';
-import { type Box, IMPORTANCE, type Size, type Spot } from '../labels/placement.js';
-import { alongWalls, baseline, MIN_FONT } from '../labels/spots.js';
 import { BADGES } from '../marks/server-mark.js';
 import { translate } from '../svg.js';
+import type { DrawnLabel, LabelContext } from './drawn-label.js';
+import { type Box, IMPORTANCE, type Size, type Spot } from './placement.js';
+import { alongWalls, baseline, MIN_FONT } from './spots.js';
 
 const WALL_FONT = 12;
 const WALL_HEIGHT = 18;

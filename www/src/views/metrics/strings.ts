@@ -1,7 +1,7 @@
 // The strings of the Metrics panel.
 
-import { decimal, shortNumbers } from '../../../i18n/numbers.js';
-import { languageIn } from '../../../util/language.js';
+import { decimal, shortNumbers } from '../../i18n/numbers.js';
+import { languageIn } from '../../util/language.js';
 
 const ms = (timeMs: number): string => `${decimal(timeMs, 1)} ms`;
 

@@ -1,12 +1,12 @@
-import { latestRequests, recentOperations } from '../../analysis/clients/requests.js';
-import { emptyChunksIn } from '../../analysis/cluster/empty-chunks.js';
-import { type ClusterMembership, drawnServers } from '../../analysis/cluster/membership.js';
-import type { Frame, ViolationView } from '../../analysis/index.js';
-import type { ClientFact, LinkQualities } from '../../analysis/ring-facts.js';
-import { ROLE, STATUS } from '../../engine/frame.js';
-import type { Run, RunState } from '../../engine/run.js';
-import type { GivenLogs } from '../../scenario/given-logs.js';
-import { displayOf } from '../../scenario/presentation/display.js';
+import { latestRequests, recentOperations } from '../../../analysis/clients/requests.js';
+import { emptyChunksIn } from '../../../analysis/cluster/empty-chunks.js';
+import { type ClusterMembership, drawnServers } from '../../../analysis/cluster/membership.js';
+import type { Frame, ViolationView } from '../../../analysis/index.js';
+import type { ClientFact, LinkQualities } from '../../../analysis/ring-facts.js';
+import { ROLE, STATUS } from '../../../engine/frame.js';
+import type { Run, RunState } from '../../../engine/run.js';
+import type { GivenLogs } from '../../../scenario/given-logs.js';
+import { displayOf } from '../../../scenario/presentation/display.js';
 
 const MAX_VALUES = 8;
 const SENDING_SNAPSHOT = 3;

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Run } from '../../engine/run.js';
-import { Cluster } from '../../engine.js';
-import { record } from '../../scenario/recorded/record.js';
-import { RecordedRun } from '../../scenario/recorded/recorded-run.js';
+import type { Run } from '../../../engine/run.js';
+import { Cluster } from '../../../engine.js';
+import { record } from '../../../scenario/recorded/record.js';
+import { RecordedRun } from '../../../scenario/recorded/recorded-run.js';
 import { LogHistory } from './log-history.js';
 
 /** A built-in scenario at the end of its script. */
 async function played(id: string, isOff = false): Promise<Cluster> {
   const whole = await Cluster.fromScenario(
-    readFileSync(new URL(`../../../../scenarios/${id}.json`, import.meta.url), 'utf8'),
+    readFileSync(new URL(`../../../../../scenarios/${id}.json`, import.meta.url), 'utf8'),
   );
   const cluster = await Cluster.fromScenario(whole.runs()[isOff ? 1 : 0]?.scenario as never);
   cluster.runScript({ maxSteps: 5_000 });

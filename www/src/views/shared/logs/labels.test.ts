@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { parseConfiguration } from '../../analysis/cluster/configurations.js';
-import { Cluster } from '../../engine.js';
-import { en } from '../../i18n/en/index.js';
-import { withNames } from '../../i18n/named.js';
+import { parseConfiguration } from '../../../analysis/cluster/configurations.js';
+import { Cluster } from '../../../engine.js';
+import { en } from '../../../i18n/en/index.js';
+import { withNames } from '../../../i18n/named.js';
 import { describeEntry, describeWindow } from './labels.js';
 
 test('a configuration entry says what it changes, wherever the window starts', async () => {

@@ -1,7 +1,7 @@
 // The outline of a server in each role, as a path around the origin.
 
-import type { Appearance, FrameServer } from '../../analysis/index.js';
-import { STATUS, TIMER } from '../../engine/frame.js';
+import type { Appearance, FrameServer } from '../../../analysis/index.js';
+import { STATUS, TIMER } from '../../../engine/frame.js';
 
 export type TimerKind = 'election' | 'heartbeat';
 

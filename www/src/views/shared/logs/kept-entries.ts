@@ -1,9 +1,9 @@
 // The entries that a snapshot covers and its server still keeps. The views draw them as ordinary entries, above a strip of the snapshot.
 
-import type { Frame, FrameServer } from '../../analysis/index.js';
-import { isRestoring } from '../../engine/frame.js';
-import type { RunState } from '../../engine/run.js';
-import type { DrawnLog } from '../../scenario/presentation/log-cells.js';
+import type { Frame, FrameServer } from '../../../analysis/index.js';
+import { isRestoring } from '../../../engine/frame.js';
+import type { RunState } from '../../../engine/run.js';
+import type { DrawnLog } from '../../../scenario/presentation/log-cells.js';
 
 /**
  * The last index that is drawn only as a part of the snapshot. Entries that `keep` asks for are always drawn. A server also

@@ -1,6 +1,6 @@
 import type { ScaleLinear } from 'd3-scale';
 import { line } from 'd3-shape';
-import { n } from '../../../ui/graphics/marks.js';
+import { n } from '../../ui/graphics/marks.js';
 import type { Points } from './charts.js';
 
 type Scale = ScaleLinear<number, number>;

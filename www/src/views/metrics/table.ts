@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { html, nothing, type TemplateResult } from 'lit';
-import type { MetricsReport } from '../../../analysis/index.js';
-import type { PanelStrings } from '../../../i18n/index.js';
+import type { MetricsReport } from '../../analysis/index.js';
+import type { PanelStrings } from '../../i18n/index.js';
 import { type Chart, type Line, valueAt } from './charts.js';
 import { stringsOf } from './strings.js';
 

@@ -6,10 +6,10 @@ import {
   isJoint,
   isMember,
   parseConfiguration,
-} from '../../analysis/cluster/configurations.js';
-import type { LogEntryView, LogWindow, ServerDetails } from '../../analysis/index.js';
-import type { RunState } from '../../engine/run.js';
-import type { CoreStrings } from '../../i18n/index.js';
+} from '../../../analysis/cluster/configurations.js';
+import type { LogEntryView, LogWindow, ServerDetails } from '../../../analysis/index.js';
+import type { RunState } from '../../../engine/run.js';
+import type { CoreStrings } from '../../../i18n/index.js';
 
 /** What the page and the pictures say about a log entry. */
 export interface EntryDescription {

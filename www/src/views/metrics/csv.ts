@@ -1,4 +1,4 @@
-import type { MetricsReport } from '../../../analysis/index.js';
+import type { MetricsReport } from '../../analysis/index.js';
 
 /** One line for each point, with a header; `run` says which of the runs it is of. */
 export function csv(runs: readonly { name: string; report: MetricsReport }[]): string {

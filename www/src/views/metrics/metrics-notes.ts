@@ -1,6 +1,6 @@
-import type { MetricsReport } from '../../../analysis/index.js';
-import * as is from '../../../engine/arguments.js';
-import { amount, count, objectWith } from '../../../store/session/stored-shapes.js';
+import type { MetricsReport } from '../../analysis/index.js';
+import * as is from '../../engine/arguments.js';
+import { amount, count, objectWith } from '../../store/session/stored-shapes.js';
 
 /** Metrics of a run that were kept to be compared with. */
 export interface Pin {

@@ -2,9 +2,9 @@
 
 import { scaleLinear } from 'd3-scale';
 import { expect, test } from 'vitest';
-import type { MetricsReport } from '../../../analysis/index.js';
-import { loadStrings, withPanelWords } from '../../../i18n/index.js';
-import { toSvg } from '../../../ui/graphics/write.js';
+import type { MetricsReport } from '../../analysis/index.js';
+import { loadStrings, withPanelWords } from '../../i18n/index.js';
+import { toSvg } from '../../ui/graphics/write.js';
 import { charts, valueAt, windowOf } from './charts.js';
 import { csv } from './csv.js';
 import { figure } from './figure.js';

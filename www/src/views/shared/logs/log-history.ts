@@ -2,13 +2,13 @@ import {
   type Configuration,
   configurationBefore,
   configurationIndexes,
-} from '../../analysis/cluster/configurations.js';
-import { lastReset } from '../../analysis/cluster/disks.js';
-import type { EventView, FrameServer, LogEntryView, LogWindow } from '../../analysis/index.js';
-import { EntryHistory } from '../../analysis/logs/entry-history.js';
-import { isSameEntry } from '../../analysis/logs/log-has.js';
-import type { Run } from '../../engine/run.js';
-import type { Overwritten } from '../../scenario/presentation/log-cells.js';
+} from '../../../analysis/cluster/configurations.js';
+import { lastReset } from '../../../analysis/cluster/disks.js';
+import type { EventView, FrameServer, LogEntryView, LogWindow } from '../../../analysis/index.js';
+import { EntryHistory } from '../../../analysis/logs/entry-history.js';
+import { isSameEntry } from '../../../analysis/logs/log-has.js';
+import type { Run } from '../../../engine/run.js';
+import type { Overwritten } from '../../../scenario/presentation/log-cells.js';
 import { findSnapshotState, type SnapshotState, snapshotKey } from './snapshots.js';
 
 /** Only a server's latest truncations leave a trace. */

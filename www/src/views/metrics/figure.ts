@@ -1,8 +1,8 @@
 import { scaleLinear } from 'd3-scale';
-import type { PanelStrings } from '../../../i18n/index.js';
-import type { Picture } from '../../../ui/graphics/caption.js';
-import { widthOf } from '../../../ui/graphics/letters.js';
-import { type Mark, n, path, type TextMark, text } from '../../../ui/graphics/marks.js';
+import type { PanelStrings } from '../../i18n/index.js';
+import type { Picture } from '../../ui/graphics/caption.js';
+import { widthOf } from '../../ui/graphics/letters.js';
+import { type Mark, n, path, type TextMark, text } from '../../ui/graphics/marks.js';
 import { type Chart, LEVELS, type Line } from './charts.js';
 import { stringsOf } from './strings.js';
 import { trace } from './trace.js';

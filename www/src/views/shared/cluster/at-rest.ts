@@ -1,13 +1,13 @@
 // A figure or lesson that is paused at a caption is read like a still picture, so it hides routine messages. This needs no DOM.
 
-import { emptyChunksIn } from '../../analysis/cluster/empty-chunks.js';
-import { repeatedRepliesIn } from '../../analysis/cluster/repeated-replies.js';
-import { type FrameMessage, KIND_NAMES } from '../../analysis/index.js';
-import type { Loss } from '../../analysis/ring-facts.js';
-import { type Frame, MESSAGE_KIND, ROLE } from '../../engine/frame.js';
-import type { Run } from '../../engine/run.js';
-import { type Highlight, hasMessage, notedIn } from '../../scenario/presentation/highlight.js';
-import { hasReached, type Story } from '../../scenario/presentation/story.js';
+import { emptyChunksIn } from '../../../analysis/cluster/empty-chunks.js';
+import { repeatedRepliesIn } from '../../../analysis/cluster/repeated-replies.js';
+import { type FrameMessage, KIND_NAMES } from '../../../analysis/index.js';
+import type { Loss } from '../../../analysis/ring-facts.js';
+import { type Frame, MESSAGE_KIND, ROLE } from '../../../engine/frame.js';
+import type { Run } from '../../../engine/run.js';
+import { type Highlight, hasMessage, notedIn } from '../../../scenario/presentation/highlight.js';
+import { hasReached, type Story } from '../../../scenario/presentation/story.js';
 
 export type MessageFilter = (message: FrameMessage | Loss) => boolean;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { atLessonStep } from '../../../testing/lesson-step.js';
-import { Cluster } from '../../engine.js';
+import { atLessonStep } from '../../../../testing/lesson-step.js';
+import { Cluster } from '../../../engine.js';
 import { snapshotProgress, snapshotsWritten } from './facts.js';
 
 test('a snapshot that is being written has a progress, until it is done', async () => {
