@@ -2,6 +2,7 @@
 
 import { expect, onTestFinished, test } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
+import { QuorumFinder } from '../analysis/cluster/quorum-finder.js';
 import type { EventView, MessageView } from '../analysis/index.js';
 import { LinkHistory } from '../analysis/reach/link-history.js';
 import { NO_FACTS } from '../analysis/ring-facts.js';
@@ -13,7 +14,6 @@ import { zh } from '../i18n/zh/index.js';
 import { partitionOf } from '../moves/offer.js';
 import { record } from '../scenario/recorded/record.js';
 import { RecordedRun } from '../scenario/recorded/recorded-run.js';
-import { QuorumFinder } from '../store/queries/quorum-finder.js';
 import { drawing as copies } from '../views/drawings/copies.js';
 import { drawing as disk } from '../views/drawings/disk.js';
 import { ANYWHERE, type Drawing, type Focus } from '../views/drawings/drawing.js';

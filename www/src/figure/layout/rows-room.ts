@@ -1,10 +1,10 @@
 // The height that a figure reserves for the view `rows` during its whole story. It needs no DOM.
 
+import { rulesEverOffOnBranch } from '../../analysis/cluster/modified.js';
 import { atHead } from '../../engine/run.js';
 import { displayOf } from '../../scenario/presentation/display.js';
 import { captionHighlights } from '../../scenario/presentation/highlight.js';
 import { endOf } from '../../scenario/presentation/story.js';
-import { rulesEverOffOnBranch } from '../../store/queries/modified.js';
 import { type RowsScene, rowsHeight } from '../../views/rows/rows.js';
 
 /** The height of a drawing below the rows. */

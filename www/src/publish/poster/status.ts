@@ -1,7 +1,7 @@
 import { mainViolation } from '../../analysis/cluster/invariants.js';
+import { rulesEverOff } from '../../analysis/cluster/modified.js';
 import { causeText } from '../../i18n/violation-cause.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
-import { rulesEverOff } from '../../store/queries/modified.js';
 import type { PosterMoment } from './view.js';
 
 export interface Badge {

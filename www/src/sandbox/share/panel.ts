@@ -1,7 +1,7 @@
+import { rulesEverOffOnBranch } from '../../analysis/cluster/modified.js';
 import { type Cluster, EXPORT_FORMATS, type ExportFormat } from '../../engine.js';
 import type { ShareCommand } from '../../store/commands/share-command.js';
 import { errorText, loadModule } from '../../store/failure.js';
-import { rulesEverOffOnBranch } from '../../store/queries/modified.js';
 import {
   addressOf,
   copy,

@@ -1,3 +1,4 @@
+import { QuorumFinder } from '../../analysis/cluster/quorum-finder.js';
 import type { TermStart } from '../../analysis/events/terms.js';
 import type { MembershipGoal } from '../../analysis/membership-request.js';
 import { foldMoves } from '../../analysis/move-notes.js';
@@ -9,7 +10,6 @@ import { Breakpoints } from '../breakpoints.js';
 import { COMMANDS } from '../commands/handlers.js';
 import { withoutIgnoredCandidates } from '../queries/ignored-candidates.js';
 import { memberTermStarts } from '../queries/member-terms.js';
-import { QuorumFinder } from '../queries/quorum-finder.js';
 import { BranchBook } from '../runs/branches.js';
 import type { Loading } from '../runs/loading.js';
 import { type Loader, RunStack } from '../runs/run-stack.js';

@@ -9,6 +9,7 @@ import {
   storedConfigurations,
 } from '../../analysis/cluster/configurations.js';
 import { lastReset } from '../../analysis/cluster/disks.js';
+import { markersOf } from '../../analysis/events/marker-feed.js';
 import { eventsOfStep } from '../../analysis/events/step-events.js';
 import { type Action, leaderOf, type Marker } from '../../analysis/index.js';
 import {
@@ -20,7 +21,6 @@ import {
 } from '../../analysis/membership-request.js';
 import type { RunState } from '../../engine/run.js';
 import type { Cluster } from '../../engine.js';
-import { markersOf } from '../queries/marker-feed.js';
 import { isScripted } from './scripted.js';
 import { onBranch, type StoredGoal } from './stored-goals.js';
 

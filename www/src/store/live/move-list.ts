@@ -1,13 +1,13 @@
 // Reads the moves of a run, for "Your actions" and for the sentence below the cluster. Nothing is kept beside the run, so a
 // link, a reload and a replay give the same list.
 
+import { markersOf } from '../../analysis/events/marker-feed.js';
 import type { Marker } from '../../analysis/index.js';
 import { askedBy, goalNote } from '../../analysis/membership-request.js';
 import { isUserAction } from '../../analysis/sandbox.js';
 import type { Cluster } from '../../engine.js';
 import { leadingReconnection } from '../../moves/reconnection.js';
 import { lastStepOf, type PostMove, recordedMoves, withRefusal } from '../../moves/recorded-moves.js';
-import { markersOf } from '../queries/marker-feed.js';
 import { goalSteps } from './membership-requests.js';
 import { isScripted } from './scripted.js';
 

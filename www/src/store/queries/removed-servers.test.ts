@@ -4,12 +4,12 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { readMembership } from '../../analysis/cluster/membership.js';
 import { PRESETS } from '../../analysis/cluster/presets.js';
+import { markersOf } from '../../analysis/events/marker-feed.js';
 import { type TermStart, termStarts } from '../../analysis/events/terms.js';
 import { countBits, leaderOf } from '../../analysis/index.js';
 import { Cluster, type ClusterConfig, ROLE } from '../../engine.js';
 import { isOffered, whyNotOffered } from '../../moves/staging/offer.js';
 import { withoutIgnoredCandidates } from './ignored-candidates.js';
-import { markersOf } from './marker-feed.js';
 import { memberTermStarts } from './member-terms.js';
 
 /** S1 leads term 1 and removes S3, which then campaigns for a second. */

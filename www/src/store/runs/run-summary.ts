@@ -1,11 +1,11 @@
+import { ruleSwitchedOff, rulesEverOff, rulesEverOffOnBranch } from '../../analysis/cluster/modified.js';
+import type { QuorumFinder } from '../../analysis/cluster/quorum-finder.js';
+import { markersOf } from '../../analysis/events/marker-feed.js';
 import type { Marker, OperationView, RuleView, Scenario, ViolationView } from '../../analysis/index.js';
 import { LinkHistory } from '../../analysis/reach/link-history.js';
 import { type RingFacts, usualQuality } from '../../analysis/ring-facts.js';
 import type { Run } from '../../engine/run.js';
 import { Cache } from '../../util/cache.js';
-import { markersOf } from '../queries/marker-feed.js';
-import { ruleSwitchedOff, rulesEverOff, rulesEverOffOnBranch } from '../queries/modified.js';
-import type { QuorumFinder } from '../queries/quorum-finder.js';
 
 /** What several panels show about a run, read once for all of them. */
 export class RunSummary {

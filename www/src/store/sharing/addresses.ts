@@ -1,9 +1,9 @@
+import { rulesEverOff } from '../../analysis/cluster/modified.js';
 import { MAX_HASH } from '../../engine/formats/link.js';
 import type { Cluster } from '../../engine.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import { displayOf, withDisplayLink } from '../../scenario/presentation/display.js';
 import { copyText } from '../../util/clipboard.js';
-import { rulesEverOff } from '../queries/modified.js';
 import { STEPPED } from '../runs/arrival.js';
 import { selectionText } from '../selection.js';
 import type { Store } from '../store.js';

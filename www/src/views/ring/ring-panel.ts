@@ -1,11 +1,11 @@
 import { readMembership } from '../../analysis/cluster/membership.js';
+import { markersOf } from '../../analysis/events/marker-feed.js';
 import { isSpare } from '../../analysis/index.js';
 import type { ClientFact, DesignLabels } from '../../analysis/ring-facts.js';
 import { can, type Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { displayOf } from '../../scenario/presentation/display.js';
 import { reveals, targetsOf } from '../../scenario/presentation/highlight.js';
-import { markersOf } from '../../store/queries/marker-feed.js';
 import type { Store } from '../../store/store.js';
 import type { Actor } from '../../ui/actor.js';
 import { childHost, type PanelContext, type RunPanel } from '../../ui/panel.js';

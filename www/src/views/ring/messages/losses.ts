@@ -1,6 +1,6 @@
+import type { EventSource } from '../../../analysis/cluster/quorum-finder.js';
 import { type EventView, type Frame, KIND_NAMES } from '../../../analysis/index.js';
 import { LOSS_SHOWN_MS, type Loss } from '../../../analysis/ring-facts.js';
-import type { EventSource } from '../../../store/queries/quorum-finder.js';
 
 /** The most events that are searched between two frames. */
 const MAX_EVENTS = 240;

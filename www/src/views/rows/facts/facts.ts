@@ -5,6 +5,8 @@ import { type Configuration, configurationIndexes, hasBit } from '../../../analy
 import { hasMajorityRule, isRuleOn } from '../../../analysis/cluster/majority.js';
 import { drawnServers, type MemberStatus, readMembership } from '../../../analysis/cluster/membership.js';
 import { isOldLeader } from '../../../analysis/cluster/newest.js';
+import { QuorumFinder } from '../../../analysis/cluster/quorum-finder.js';
+import { markersOf } from '../../../analysis/events/marker-feed.js';
 import { type Appearance, appearance, type FrameServer } from '../../../analysis/index.js';
 import { LinkHistory } from '../../../analysis/reach/link-history.js';
 import {
@@ -22,8 +24,6 @@ import { hides } from '../../../scenario/presentation/hide.js';
 import { type Highlight, hasClient, reveals } from '../../../scenario/presentation/highlight.js';
 import type { LogRow, SnapshotFacts } from '../../../scenario/presentation/log-cells.js';
 import type { Story } from '../../../scenario/presentation/story.js';
-import { markersOf } from '../../../store/queries/marker-feed.js';
-import { QuorumFinder } from '../../../store/queries/quorum-finder.js';
 import { describeServer, type ServerDescription } from '../../../ui/describe-server.js';
 import { findPartitionGroups, snapshotProgress, snapshotsWritten } from '../../shared/cluster/facts.js';
 import { withRefusedChange } from '../../shared/cluster/refused-change.js';

@@ -1,8 +1,8 @@
 // Samples the steps of a story that decide its layout.
 
+import { markersOf } from '../../../analysis/events/marker-feed.js';
 import { reveals, targetsOf } from '../../../scenario/presentation/highlight.js';
 import { endOf, momentAt, type Story, startOf } from '../../../scenario/presentation/story.js';
-import { markersOf } from '../../../store/queries/marker-feed.js';
 import { drawnLog } from '../../shared/logs/kept-entries.js';
 import { describeShown } from '../../shared/logs/read.js';
 import { highlightOf, labelsInPost } from '../../shared/logs/step-context.js';

@@ -1,7 +1,7 @@
-import { isSafetyRule } from '../../analysis/cluster/rules.js';
-import type { Marker, RuleView, Scenario } from '../../analysis/index.js';
 import type { Run } from '../../engine/run.js';
-import { markersOf } from './marker-feed.js';
+import { markersOf } from '../events/marker-feed.js';
+import type { Marker, RuleView, Scenario } from '../index.js';
+import { isSafetyRule } from './rules.js';
 
 /** The facts about a run that tell whether any safety rule was off. */
 interface RuleFacts {

@@ -3,8 +3,8 @@
 
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
-import { sharedBy } from '../../analysis/ring-facts.js';
 import { Cluster, type ClusterConfig, ROLE } from '../../engine.js';
+import { sharedBy } from '../ring-facts.js';
 import { QuorumFinder } from './quorum-finder.js';
 
 let cluster: Cluster;

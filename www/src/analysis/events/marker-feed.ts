@@ -1,5 +1,5 @@
-import type { Marker } from '../../analysis/index.js';
 import type { Run } from '../../engine/run.js';
+import type { Marker } from '../index.js';
 
 const feeds = new WeakMap<Run, MarkerFeed>();
 

@@ -1,13 +1,8 @@
-import {
-  type Configuration,
-  configurationIndexes,
-  initialConfiguration,
-  isVoter,
-} from '../../analysis/cluster/configurations.js';
-import { readMembership } from '../../analysis/cluster/membership.js';
-import type { EventView, Frame, Marker } from '../../analysis/index.js';
-import type { Commit, Election, Quorums } from '../../analysis/ring-facts.js';
 import type { Run } from '../../engine/run.js';
+import type { EventView, Frame, Marker } from '../index.js';
+import type { Commit, Election, Quorums } from '../ring-facts.js';
+import { type Configuration, configurationIndexes, initialConfiguration, isVoter } from './configurations.js';
+import { readMembership } from './membership.js';
 
 export interface EventSource {
   events(options: { since: number; limit: number }): EventView[];
