@@ -1,4 +1,4 @@
-import type { BreakWhen } from '../analysis/lab/breakpoints.js';
+import type { BreakWhen } from '../analysis/events/breakpoints.js';
 import { refuse } from '../engine/arguments.js';
 import { type Cluster, type Condition, type EventView, RaftError } from '../engine.js';
 import type { Breakpoints } from '../store/breakpoints.js';

@@ -1,6 +1,6 @@
 import type { SourceLine } from '../analysis/algorithm/source.js';
+import { EVENT_GROUPS, type ListedBreakpoint } from '../analysis/events/breakpoints.js';
 import { leaderOf } from '../analysis/index.js';
-import { EVENT_GROUPS, type ListedBreakpoint } from '../analysis/lab/breakpoints.js';
 import { compactionBehind } from '../analysis/logs/snapshot-need.js';
 import * as shapes from '../engine/argument-checks.js';
 import * as is from '../engine/arguments.js';

@@ -2,7 +2,7 @@
 // @module-tag basic
 
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { BreakWhen } from '../analysis/lab/breakpoints.js';
+import type { BreakWhen } from '../analysis/events/breakpoints.js';
 import { Cluster, type EventView, RaftError } from '../engine.js';
 import { Breakpoints, MAX_BREAKPOINTS } from './breakpoints.js';
 

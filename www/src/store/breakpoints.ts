@@ -1,11 +1,10 @@
 import {
   type Bound,
-  type BreakpointCommand,
   type BreakWhen,
   EVENT_GROUPS,
   type Hit,
   type ListedBreakpoint,
-} from '../analysis/lab/breakpoints.js';
+} from '../analysis/events/breakpoints.js';
 import * as shapes from '../engine/argument-checks.js';
 import * as is from '../engine/arguments.js';
 import { INVARIANTS } from '../engine/catalog/names.js';
@@ -20,6 +19,7 @@ import {
   RaftError,
 } from '../engine.js';
 import { pageError } from '../scenario/reasons.js';
+import type { BreakpointCommand } from './commands/breakpoint-command.js';
 
 /** The maximum number of breakpoints in a playground. */
 export const MAX_BREAKPOINTS = 50;

@@ -83,7 +83,7 @@ const SOURCES: [what: string, paths: string[], filter: Filter][] = [
       ...files('www/src/', '.ts', false),
       ...['www/src/debugger/', 'www/src/engine/'].flatMap((folder) => files(folder, '.ts')),
       ...[
-        'analysis/lab/breakpoints',
+        'analysis/events/breakpoints',
         'analysis/index',
         '../../course/grader/interface',
         '../../course/grader/types',

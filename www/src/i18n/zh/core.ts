@@ -1,6 +1,6 @@
+import type { Hit } from '../../analysis/events/breakpoints.js';
 import type { TimelineMark } from '../../analysis/events/timeline-marks.js';
 import type { Appearance, FrameMessage, FrameServer, RuleName, Words } from '../../analysis/index.js';
-import type { Hit } from '../../analysis/lab/breakpoints.js';
 import type { core as english } from '../en/core.js';
 import { decimal, tenths } from '../numbers.js';
 import { logs } from './features/logs.js';

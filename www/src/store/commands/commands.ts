@@ -2,16 +2,16 @@ import type { SourceAnchor } from '../../analysis/algorithm/anchors.js';
 import type { HistoryFile } from '../../analysis/clients/history-file.js';
 import type { Preset } from '../../analysis/cluster/presets.js';
 import type { Action, Selection } from '../../analysis/index.js';
-import type { BreakpointCommand } from '../../analysis/lab/breakpoints.js';
-import type { ChaosCommand } from '../../analysis/lab/chaos.js';
-import type { ExplorerCommand } from '../../analysis/lab/explorer.js';
-import type { OpenScenarioCommand } from '../../analysis/lab/found-run.js';
 import type { MembershipGoal } from '../../analysis/membership-request.js';
 import type { Sheet } from '../../analysis/sandbox.js';
 import type { StagingMove } from '../../analysis/staging-move.js';
 import type { Selected } from '../selection.js';
 import type { Tab, TabSet } from '../tabs.js';
+import type { BreakpointCommand } from './breakpoint-command.js';
+import type { ChaosCommand } from './chaos-command.js';
+import type { ExplorerCommand } from './explorer-command.js';
 import type { FigureCommand } from './figure-command.js';
+import type { OpenScenarioCommand } from './found-run.js';
 import type { ShareCommand } from './share-command.js';
 
 /** Every command that a view or a key can dispatch, with the type of its argument. */

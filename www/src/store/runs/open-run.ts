@@ -1,4 +1,4 @@
-import type { Hit } from '../../analysis/lab/breakpoints.js';
+import type { Hit } from '../../analysis/events/breakpoints.js';
 import type { Run } from '../../engine/run.js';
 import { onSettledChange } from '../../engine/settled-change.js';
 import { PlayableRun } from '../live/playable.js';

@@ -1,6 +1,6 @@
 import { currentLeader } from '../../analysis/cluster/newest.js';
+import type { Hit } from '../../analysis/events/breakpoints.js';
 import { leaderOf } from '../../analysis/index.js';
-import type { Hit } from '../../analysis/lab/breakpoints.js';
 import { can, type Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import type { MoveRequest } from '../../moves/offer.js';

@@ -1,5 +1,5 @@
+import type { BreakWhen } from '../../analysis/events/breakpoints.js';
 import type { Selection } from '../../analysis/index.js';
-import type { BreakWhen } from '../../analysis/lab/breakpoints.js';
 import { type Packed, sizeOf } from '../../engine/formats/transcript.js';
 import { can, type Run } from '../../engine/run.js';
 import { type Display, displayOf } from '../../scenario/presentation/display.js';

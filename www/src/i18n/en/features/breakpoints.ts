@@ -1,5 +1,5 @@
+import type { Bound, BreakWhen, EventGroup, EventKindName } from '../../../analysis/events/breakpoints.js';
 import type { Condition } from '../../../analysis/index.js';
-import type { Bound, BreakWhen, EventGroup, EventKindName } from '../../../analysis/lab/breakpoints.js';
 
 const KINDS: Record<EventKindName, string> = {
   becomeLeader: 'becomes leader',

@@ -1,4 +1,3 @@
-import type { Bound } from '../../../analysis/lab/explorer.js';
 import { decimal } from '../../numbers.js';
 
 const number = (value: number): string => decimal(value);
@@ -84,7 +83,7 @@ export const explorer = {
     messages: 'Messages in flight',
     depth: 'Depth',
     states: 'States',
-  } as Record<Bound, string>,
+  },
   sizes: 'Search limits',
   sizesHint: 'An empty field means no limit. The limit on states is required.',
   reductions: 'State-space reductions',

@@ -1,6 +1,6 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { Hit, ListedBreakpoint } from '../../../analysis/lab/breakpoints.js';
+import type { Hit, ListedBreakpoint } from '../../../analysis/events/breakpoints.js';
 import deletionCss from '../../../ui/controls/deletion.css?inline';
 import { deletion, isUndo } from '../../../ui/controls/deletion.js';
 import { adopt } from '../../../ui/sheet.js';

@@ -1,7 +1,7 @@
 // The form says what a breakpoint stops at, and offers all that the engine knows.
 
 import { expect, test } from 'vitest';
-import { EVENT_GROUPS } from '../../../analysis/lab/breakpoints.js';
+import { EVENT_GROUPS } from '../../../analysis/events/breakpoints.js';
 import { EVENT_KINDS } from '../../../engine/views.js';
 import { loadStrings, withPanelWords } from '../../../i18n/index.js';
 import { whenOf } from './form.js';

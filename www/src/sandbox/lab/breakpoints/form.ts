@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
+import { type Bound, type BreakWhen, EVENT_GROUPS, type EventGroup } from '../../../analysis/events/breakpoints.js';
 import { type Condition, KIND_NAMES, type MessageKind } from '../../../analysis/index.js';
-import { type Bound, type BreakWhen, EVENT_GROUPS, type EventGroup } from '../../../analysis/lab/breakpoints.js';
 import { INVARIANTS } from '../../../engine/catalog/names.js';
 import type { PanelStrings } from '../../../i18n/index.js';
 

@@ -1,7 +1,6 @@
 import type { Failure, RuleName, ShrinkProgress, ShrunkFailure, SweepResult } from '../../../analysis/index.js';
-import type { ChaosCommand, ChaosForm, Trial } from '../../../analysis/lab/chaos.js';
-import { type Result, resultOf } from '../../../analysis/lab/diagnosis.js';
-import type { TakeCommand } from '../../../analysis/lab/found-run.js';
+import type { ChaosCommand, ChaosForm, Trial } from '../../../store/commands/chaos-command.js';
+import type { TakeCommand } from '../../../store/commands/found-run.js';
 import { failureOf } from '../../../store/failure.js';
 import type { Notes, Resumable } from '../../../store/panel-state.js';
 import { openWorkshop } from '../../../ui/open-workshop.js';
@@ -12,6 +11,7 @@ import { wholeNumber } from '../shared/format.js';
 import type { JobHooks } from '../shared/job-panel.js';
 import { FormError, refusalOf } from '../shared/refusal.js';
 import { type ChaosState, keyOf, type Sweep, worstFirst } from './chaos.js';
+import { type Result, resultOf } from './diagnosis.js';
 import { captioned } from './explanation.js';
 import { MAX_FAILURES, readChaosNotes, storedChaosNotes } from './stored-state.js';
 

@@ -8,10 +8,9 @@ import type {
   Style,
   SweepResult,
 } from '../../../analysis/index.js';
-import type { ChaosForm, Trial } from '../../../analysis/lab/chaos.js';
-import { RESULTS, type Result, resultOf } from '../../../analysis/lab/diagnosis.js';
 import { INVARIANTS } from '../../../engine/catalog/names.js';
 import { decimal } from '../../../i18n/numbers.js';
+import type { ChaosForm, Trial } from '../../../store/commands/chaos-command.js';
 import { adopt } from '../../../ui/sheet.js';
 import { type PanelHost, PanelView } from '../../../ui/view.js';
 import {
@@ -27,6 +26,7 @@ import {
 import { pace } from '../shared/format.js';
 import { emptyResults, lineList, steps, takes } from '../shared/found.js';
 import css from '../shared/lab.css?inline';
+import { RESULTS, type Result, resultOf } from './diagnosis.js';
 import { neededFaults, symptomTitle } from './explanation.js';
 import ratesCss from './fault-rates.css?inline';
 import { ratesField, ratesText } from './fault-rates.js';

@@ -3,11 +3,11 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import type { Diagnosis, RuleName, SweepResult } from '../../../analysis/index.js';
-import { RULE_LESSONS, resultOf } from '../../../analysis/lab/diagnosis.js';
 import { INVARIANTS } from '../../../engine/catalog/names.js';
 import { Cluster } from '../../../engine.js';
 import { loadStrings, withPanelWords } from '../../../i18n/index.js';
 import { Workshop } from '../../../workshop.js';
+import { RULE_LESSONS, resultOf } from './diagnosis.js';
 import { captioned, neededFaults, symptomText, symptomTitle } from './explanation.js';
 
 const en = await withPanelWords(await loadStrings('en'));

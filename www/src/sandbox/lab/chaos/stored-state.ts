@@ -1,9 +1,9 @@
 import type { FaultRates, RuleName, ShrunkFailure, SweepResult } from '../../../analysis/index.js';
-import type { ChaosForm, Trial } from '../../../analysis/lab/chaos.js';
-import { RESULTS } from '../../../analysis/lab/diagnosis.js';
 import * as is from '../../../engine/arguments.js';
+import type { ChaosForm, Trial } from '../../../store/commands/chaos-command.js';
 import { amount, count, objectWith, orNull, rules, scenario, text } from '../../../store/session/stored-shapes.js';
 import type { Sweep } from './chaos.js';
+import { RESULTS } from './diagnosis.js';
 import { FAULT_KINDS } from './fault-rates.js';
 
 /** The most failures that are kept. A sweep can find millions. */

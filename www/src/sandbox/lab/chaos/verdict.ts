@@ -1,11 +1,11 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { isSafetyRule } from '../../../analysis/cluster/rules.js';
 import type { Diagnosis, RuleName } from '../../../analysis/index.js';
-import { RESULTS, RULE_LESSONS, resultOf } from '../../../analysis/lab/diagnosis.js';
 import type { PanelStrings } from '../../../i18n/index.js';
 import { lessonUrl } from '../../../scenario/lessons/lesson-url.js';
 import { pace } from '../shared/format.js';
 import type { Sweep } from './chaos.js';
+import { RESULTS, RULE_LESSONS, resultOf } from './diagnosis.js';
 import { symptomText, symptomTitle } from './explanation.js';
 import { stringsOf } from './strings.js';
 

@@ -1,5 +1,5 @@
 import type { RuleName } from '../../../analysis/index.js';
-import type { Bound, ExplorerForm } from '../../../analysis/lab/explorer.js';
+import type { Bound, ExplorerForm } from '../../../store/commands/explorer-command.js';
 
 /** Rules that depend on time. A search has no clock, so they are off by default. */
 export const TIMING_RULES: readonly RuleName[] = ['preVote', 'checkQuorum', 'voteStickiness'];

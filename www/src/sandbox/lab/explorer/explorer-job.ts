@@ -1,6 +1,6 @@
 import type { ExplorerConfig, ExplorerProgress, Failure, RuleName } from '../../../analysis/index.js';
-import { COUNTS, type ExplorerCommand, type ExplorerForm, SIZES } from '../../../analysis/lab/explorer.js';
-import type { TakeCommand } from '../../../analysis/lab/found-run.js';
+import { COUNTS, type ExplorerCommand, type ExplorerForm, SIZES } from '../../../store/commands/explorer-command.js';
+import type { TakeCommand } from '../../../store/commands/found-run.js';
 import { failureOf } from '../../../store/failure.js';
 import type { Notes, Resumable } from '../../../store/panel-state.js';
 import { openWorkshop } from '../../../ui/open-workshop.js';

@@ -1,9 +1,9 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { isSafetyRule } from '../../../analysis/cluster/rules.js';
 import type { Counterexample, Exploration, ExplorerProgress, Failure, RuleName } from '../../../analysis/index.js';
-import { type Bound, COUNTS, type ExplorerForm, SIZES } from '../../../analysis/lab/explorer.js';
 import type { PanelStrings } from '../../../i18n/index.js';
 import { decimal } from '../../../i18n/numbers.js';
+import { type Bound, COUNTS, type ExplorerForm, SIZES } from '../../../store/commands/explorer-command.js';
 import { figureButtons } from '../../../ui/graphics/buttons.js';
 import type { Picture } from '../../../ui/graphics/caption.js';
 import { marksFromDom } from '../../../ui/graphics/dom-to-marks.js';

@@ -1,6 +1,6 @@
 import type { Counterexample, Exploration, ExplorerProgress, RuleName } from '../../../analysis/index.js';
-import { COUNTS, type ExplorerForm, SIZES } from '../../../analysis/lab/explorer.js';
 import * as is from '../../../engine/arguments.js';
+import { COUNTS, type ExplorerForm, SIZES } from '../../../store/commands/explorer-command.js';
 import { amount, count, objectWith, orNull, rules, scenario, text } from '../../../store/session/stored-shapes.js';
 import type { Search } from './explorer.js';
 

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Scenario } from '../../../analysis/index.js';
-import type { TakeCommand } from '../../../analysis/lab/found-run.js';
 import type { PanelStrings } from '../../../i18n/index.js';
+import type { TakeCommand } from '../../../store/commands/found-run.js';
 import { type Step, stepsOf } from './actions.js';
 
 /** The most actions that are listed. The opened run has the rest. */

@@ -1,7 +1,7 @@
 import { beginsModified } from '../../../analysis/cluster/modified.js';
 import type { RuleName, RuleView } from '../../../analysis/index.js';
-import type { TakeCommand } from '../../../analysis/lab/found-run.js';
 import { Cluster } from '../../../engine.js';
+import type { TakeCommand } from '../../../store/commands/found-run.js';
 import { addressWith, copyAddress } from '../../../store/sharing/addresses.js';
 import type { PanelContext } from '../../../ui/panel.js';
 import { download } from '../../../util/download.js';

@@ -1,4 +1,4 @@
-import type { Scenario } from '../index.js';
+import type { Scenario } from '../../analysis/index.js';
 
 /** A scenario to open in the Sandbox in place of the current run. */
 export interface OpenScenarioCommand {

@@ -1,4 +1,4 @@
-import type { FaultRates, RuleName, Style } from '../index.js';
+import type { FaultRates, RuleName, Style } from '../../analysis/index.js';
 import type { TakeCommand } from './found-run.js';
 
 /** The chaos form. Numbers are kept as typed. */

@@ -45,14 +45,6 @@ export interface Hit {
   timeMs: number;
 }
 
-/** A command of the breakpoints panel. */
-export type BreakpointCommand =
-  | { do: 'add'; when: BreakWhen }
-  | { do: 'remove'; id: number }
-  | { do: 'restore' }
-  | { do: 'enable'; id: number; on: boolean }
-  | { do: 'clearHits' };
-
 /** Kinds of event, in the groups in which they are offered. */
 export const EVENT_GROUPS = {
   elections: [

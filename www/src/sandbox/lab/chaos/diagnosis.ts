@@ -1,4 +1,4 @@
-import type { Diagnosis, RuleName } from '../index.js';
+import type { Diagnosis, RuleName } from '../../../analysis/index.js';
 
 /** The results of a failed trial, worst first. `unexplained`: no rule that is off allows it, so it points to a bug. */
 export const RESULTS = ['unexplained', 'harm', 'violation', 'expected'] as const;

@@ -1,4 +1,4 @@
-import type { Bounds, RuleName } from '../index.js';
+import type { Bounds, RuleName } from '../../analysis/index.js';
 import type { TakeCommand } from './found-run.js';
 
 /** Bounds on how often an action can occur. */
