@@ -11,7 +11,7 @@ import { type Language, loadStrings } from '../src/i18n/index.js';
 import { stageMove } from '../src/moves/staging/staging.js';
 import type { Caption } from '../src/publish/captions/annotations.js';
 import { annotateRun } from '../src/publish/captions/auto-captions.js';
-import { Operator } from '../src/store/live/operator.js';
+import { AutomaticRequests } from '../src/store/live/automatic-requests.js';
 import { openCluster } from './open-cluster.js';
 
 export interface Staging {
@@ -63,11 +63,11 @@ function act(run: Cluster, word: string, ids: number[]): void {
   else if (word === 'unstick') run.act({ type: 'setRule', rule: 'voteStickiness', on: false });
   else if (word === 'slowDisks') for (const id of ids) run.act({ type: 'setDiskLatency', server: id, ms: 500 });
   else if (word === 'add' || word === 'voters') {
-    const [operator, goal] = [new Operator(), { voters: ids, joint: word === 'voters' }];
+    const [automatic, goal] = [new AutomaticRequests(), { voters: ids, joint: word === 'voters' }];
     const voters = (): number[] => run.frame().servers.flatMap(({ id, member }) => (member & MEMBER.voter ? id : []));
     run.act(goalNote(goal));
     for (let tries = 0; tries < 200 && !meetsGoal(voters(), goal); tries++) {
-      operator.act(run, false, goal);
+      automatic.act(run, false, goal);
       run.advance(10);
     }
   } else if (word === 'newLeader') {

@@ -8,7 +8,7 @@ import { leaderOf } from '../../analysis/index.js';
 import { MAX_HASH } from '../../engine/formats/link.js';
 import { type Action, type Cluster, STATUS } from '../../engine.js';
 import type { Language } from '../../i18n/index.js';
-import { Operator } from '../../store/live/operator.js';
+import { AutomaticRequests } from '../../store/live/automatic-requests.js';
 import { captionMoments } from '../../store/playback/story.js';
 import { BranchBook } from '../../store/runs/branches.js';
 import { UndoStack } from '../../store/runs/undo-stack.js';
@@ -168,11 +168,11 @@ test('a run without an action tells of its election', async () => {
 });
 
 test('a hundred actions and Auto traffic are all played, and the writes share a caption', async () => {
-  const [run, operator] = [await sandbox(), new Operator()];
+  const [run, automatic] = [await sandbox(), new AutomaticRequests()];
   for (let i = 0; i < 100; i++) {
     run.client('A').put('y', String(i));
     run.advance(50);
-    operator.act(run, true, null);
+    automatic.act(run, true, null);
   }
   const { texts, omitted, figure } = await post(run);
   expect(omitted).toEqual(['traffic']);

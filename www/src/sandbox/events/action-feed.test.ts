@@ -10,7 +10,7 @@ import { en } from '../../i18n/en/index.js';
 import type { Strings } from '../../i18n/index.js';
 import { zh } from '../../i18n/zh/index.js';
 import { COMMANDS } from '../../store/commands/handlers.js';
-import { Operator } from '../../store/live/operator.js';
+import { AutomaticRequests } from '../../store/live/automatic-requests.js';
 import { ActionFeed } from './action-feed.js';
 
 async function start(seed = 1) {
@@ -294,9 +294,9 @@ test.each([
   'without a note, a change to %j is one row, also with a write in between, and Auto traffic has none',
   async (goal, text) => {
     const { run, feed } = await start();
-    const operator = new Operator();
+    const automatic = new AutomaticRequests();
     for (let i = 0; i < 60; i++) {
-      operator.act(run, true, goal);
+      automatic.act(run, true, goal);
       if (i === 0) run.client('A').put('y', 'v'.repeat(200));
       run.advance(20);
     }

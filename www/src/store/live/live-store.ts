@@ -15,8 +15,8 @@ import type { Loading } from '../runs/loading.js';
 import { type Loader, RunStack } from '../runs/run-stack.js';
 import { openSource } from '../sources/source.js';
 import type { Store } from '../store.js';
+import { AutomaticRequests } from './automatic-requests.js';
 import { goalInProgress } from './membership-requests.js';
-import { Operator } from './operator.js';
 import { onBranch } from './stored-goals.js';
 
 /**
@@ -35,7 +35,7 @@ export class LiveStore {
   readonly withoutIgnoredCandidates = withoutIgnoredCandidates;
   readonly onBranch = onBranch;
   readonly #store: Store;
-  #operator: Operator | null = null;
+  #automatic: AutomaticRequests | null = null;
   #isOperatorHeld = false;
   #isOperating = false;
   #stopFollowingActions: (() => void) | undefined;
@@ -49,7 +49,7 @@ export class LiveStore {
   onRunOpened(run: Run): void {
     this.breakpoints.onRunOpened(run);
     this.stack.recent?.onRunOpened(run);
-    this.#operator = can(run, 'cluster') ? new Operator() : null;
+    this.#automatic = can(run, 'cluster') ? new AutomaticRequests() : null;
     this.#stopFollowingActions?.();
     this.#stopFollowingActions = can(run, 'cluster') ? this.#followActions(run) : undefined;
   }
@@ -71,11 +71,11 @@ export class LiveStore {
   /** Makes the requests that the user has asked to be made while the run plays. */
   operate(): void {
     const store = this.#store;
-    const operator = this.#operator;
+    const automatic = this.#operator;
     const { cluster } = store;
     if (!cluster || !operator || this.#isOperatorHeld) return;
     this.#isOperating = true;
-    store.attempt(() => operator.act(cluster, store.state.traffic, this.goal));
+    store.attempt(() => automatic.act(cluster, store.state.traffic, this.goal));
     this.#isOperating = false;
   }
 

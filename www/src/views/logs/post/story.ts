@@ -6,6 +6,7 @@ import type { LogEntryView } from '../../../analysis/index.js';
 import type { Run, RunState } from '../../../engine/run.js';
 import { serverNames } from '../../../i18n/named.js';
 import type { GivenLogs } from '../../../scenario/given-logs.js';
+import { aliasOf } from '../../../scenario/presentation/aliases.js';
 import { type Highlight, hasEntry, reveals, targetsOf } from '../../../scenario/presentation/highlight.js';
 import {
   conflictOf,
@@ -16,7 +17,7 @@ import {
 import { endOf, momentAt, type Story, startOf } from '../../../scenario/presentation/story.js';
 import { describeLogRow } from '../../../ui/describe-server.js';
 import { drawnLog, lastDiscardedIndex } from '../../shared/logs/kept-entries.js';
-import { aliasOf, describeShown, progressOf } from '../../shared/logs/read.js';
+import { describeShown, progressOf } from '../../shared/logs/read.js';
 import { contextAt, highlightOf, isNamedIn, labelsInPost, type StepContext } from '../../shared/logs/step-context.js';
 
 /** At one step, this many entries are read from the end of each log, and as many from each highlighted range. */

@@ -1,9 +1,9 @@
 // A row's label: the server's name, its role and its term.
 
 import { serverNames } from '../../../i18n/named.js';
+import { aliasOf } from '../../../scenario/presentation/aliases.js';
 import { hides } from '../../../scenario/presentation/hide.js';
 import { fittedNames } from '../../../ui/graphics/names.js';
-import { aliasOf } from '../../shared/logs/read.js';
 import type { Content } from '../facts/content.js';
 import { leadsOrCampaigns, type RowsScene, type ServerFacts } from '../facts/facts.js';
 import type { Sample } from '../facts/survey.js';

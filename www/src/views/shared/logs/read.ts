@@ -13,6 +13,7 @@ import {
 import type { Run, RunState } from '../../../engine/run.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import { type GivenLogs, isGivenEntry } from '../../../scenario/given-logs.js';
+import { aliasOf } from '../../../scenario/presentation/aliases.js';
 import { type Highlight, hasEntry, reveals, targetsOf } from '../../../scenario/presentation/highlight.js';
 import type { DrawnLog, LogRow, LogState, Overwritten } from '../../../scenario/presentation/log-cells.js';
 import { describeLogRow } from '../../../ui/describe-server.js';
@@ -21,13 +22,6 @@ import { drawnLog, lastDiscardedIndex } from './kept-entries.js';
 import { describeEntry, describeWindow, type EntryDescription } from './labels.js';
 import type { LogHistory } from './log-history.js';
 import { stateText } from './snapshots.js';
-
-/** The names that the paper's figures give to servers, by scenario and server. */
-const ALIASES = new Map<string, Record<number, string>>([
-  ['figure-7', { 2: '(a)', 3: '(b)', 4: '(c)', 5: '(d)', 6: '(e)', 7: '(f)' }],
-]);
-
-export const aliasOf = (run: Run, server: number): string | undefined => ALIASES.get(run.experiment.id)?.[server];
 
 export interface LogSource {
   run: Run;

@@ -3,13 +3,19 @@
 import { expect, test } from 'vitest';
 import type { MembershipGoal } from '../../analysis/membership-request.js';
 import { Cluster, MEMBER } from '../../engine.js';
-import { Operator } from './operator.js';
+import { AutomaticRequests } from './automatic-requests.js';
 
 /** Lets the operator act after every few milliseconds, as during playback. */
-function play(cluster: Cluster, ms: number, traffic: boolean, goal: MembershipGoal | null, operator = new Operator()) {
+function play(
+  cluster: Cluster,
+  ms: number,
+  traffic: boolean,
+  goal: MembershipGoal | null,
+  automatic = new AutomaticRequests(),
+) {
   for (let passed = 0; passed < ms; passed += 5) {
     cluster.advance(5);
-    operator.act(cluster, traffic, goal);
+    automatic.act(cluster, traffic, goal);
   }
 }
 

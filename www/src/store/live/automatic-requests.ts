@@ -11,11 +11,11 @@ const TRAFFIC_EVERY_MS = 150;
 const RETRY_MS = 60;
 
 /**
- * Automates what an operator and a client would do by hand: membership changes and a stream of requests. Its requests
+ * Makes the requests that go on by themselves: a stream of client traffic, and the steps of a membership change. They
  * are recorded like any other action. It acts only at the end of the branch, because an action at an earlier step would
  * fork the run.
  */
-export class Operator {
+export class AutomaticRequests {
   #trafficAtMs = 0;
   #requests = 0;
   #retryAtMs = 0;
