@@ -43,7 +43,7 @@ const LESSON: FigureOptions = {
  * @attr variant - The id of one of the scenario's variants. The element's own control updates it.
  * @attr start - Where the run opens: the number of a step of the lesson (`3`) or a time (`1200ms`, `1.2s`).
  * @attr end - A moment in the same form. The rest of the script is dropped, so that the user takes over.
- * @attr layout - `lesson`: only the stage, the client history and the lesson's timeline, for a page that shows the text itself.
+ * @attr layout - `lesson`: only the ring, the client history and the lesson's timeline, for a page that shows the text itself.
  * @attr main-view - With `layout="lesson"`: the view that is shown in any case, such as `history`. Views that do not fit beside it are behind tabs, which update this attribute.
  * @attr highlight - What to point out, such as `S2`, or `overlap` for the versions and the read and write sets.
  * @attr theme - `light`, `dark` or `auto`. Default: the page's color scheme.
@@ -56,8 +56,8 @@ const LESSON: FigureOptions = {
  * @slot - Shown until the cluster is ready.
  * @csspart playground - The outer box.
  * @csspart stage - The drawing of the cluster.
- * @csspart node - A server on the stage.
- * @csspart message - A message on the stage.
+ * @csspart node - A server in the ring.
+ * @csspart message - A message in the ring.
  * @csspart link - The link between two servers.
  * @csspart toolbar - The playback controls.
  * @csspart title - The scenario's title.

@@ -1,4 +1,4 @@
-// Lets the learner make the offered moves on the stage.
+// Lets the learner make the offered moves in the ring.
 
 import type { Selection } from '../../../www/src/analysis/index.js';
 import type { Run } from '../../../www/src/engine/run.js';

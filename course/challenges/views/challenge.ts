@@ -21,7 +21,7 @@ import type { Mount, PanelContext } from '../../../www/src/ui/panel.js';
 import { adopt } from '../../../www/src/ui/sheet.js';
 import { scrollWithinDocument } from '../../../www/src/util/scroll.js';
 import { minimumSize } from '../../../www/src/views/ring/geometry/geometry.js';
-import * as stage from '../../../www/src/views/ring/panel.js';
+import * as ring from '../../../www/src/views/ring/panel.js';
 import { actions } from './actions.js';
 import { actorOf } from './actor.js';
 import { boardOf } from './board.js';
@@ -107,7 +107,7 @@ class ChallengeShell {
     if (moves !== null && moves !== session?.moves) void loader.again();
   }
 
-  /** Menus offer the moves of the latest state. So a click on the stage jumps there, from an animation or from an earlier step. */
+  /** Menus offer the moves of the latest state. So a click in the ring jumps there, from an animation or from an earlier step. */
   #onCommand({ name }: Command): void {
     const session = this.#session.peek();
     if (name === 'select' && session && session.playable.length > 0) session.lookAt(session.own.position);
@@ -130,13 +130,13 @@ class ChallengeShell {
       const news = [...this.#findAnnouncements()].filter(([text]) => !before.has(text));
       const added = news.map(([, element]) => element);
       const first = added.find((element) => element.matches('.hint') || !element.closest('.task'));
-      // On a phone, the stage may be out of view after a question, and when the deciding moment is asked for.
+      // On a phone, the ring may be out of view after a question, and when the deciding moment is asked for.
       const isAnswered = hadQuestion && !this.#root.querySelector('.question');
       const isReplaying = session.state.replayFrom && session.state.replayFrom !== replayFrom;
       const ring = this.#root.querySelector('[data-view="ring"]');
       for (const element of [
         isAnswered || isReplaying ? this.#root.querySelector('.goal-track') : null,
-        // A hint pushes the stage down.
+        // A hint pushes the ring down.
         first?.matches('.hint') ? ring : null,
         first?.closest('.win, .question, [data-verdict="failed"]') ?? first,
         // The result of a win and its title matter more than the score below them.
@@ -180,8 +180,8 @@ class ChallengeShell {
       caption: (context) => happened(context, session),
       metrics: onCluster(PANELS.metrics),
       algorithm: onCluster(PANELS.algorithm),
-      stage: (context) =>
-        can(context.store.run, 'baseline') ? baselineStage(context, actor) : stage.mount(context, undefined, actor),
+      ring: (context) =>
+        can(context.store.run, 'baseline') ? baselineRing(context, actor) : ring.mount(context, undefined, actor),
     };
   }
 
@@ -194,7 +194,7 @@ class ChallengeShell {
       <div class="playground figure lesson challenge ${state.fatal ? 'broken' : hasRun ? '' : 'waiting'}" data-layout="challenge" data-lacks=${lacks} part="playground" lang=${t.tag}>
         <div class="main">
           <div class="task" tabindex="0">${board ? task(board) : nothing}</div>
-          <div class="challenge-stage" .style=${stageSizeStyle(session?.run.frame().header.servers ?? 0)}>
+          <div class="challenge-ring" .style=${ringSizeStyle(session?.run.frame().header.servers ?? 0)}>
             ${board ? goalTrack(board) : nothing}
             <div class="runs ${viewClasses(figure)}"><div class="run">${runFrame(props, figure)}</div></div>
             <div class="dock">
@@ -221,8 +221,8 @@ class ChallengeShell {
   }
 }
 
-/** The CSS variables with which challenge.css keeps the cluster readable. In a wide element, the stage is at least 520 px wide. */
-function stageSizeStyle(servers: number): string {
+/** The CSS variables with which challenge.css keeps the cluster readable. In a wide element, the ring is at least 520 px wide. */
+function ringSizeStyle(servers: number): string {
   const narrow = minimumSize(servers).height;
   const wide = minimumSize(servers, 520).height;
   return `--servers: ${servers}; --ring-height: ${narrow}px; --wide-ring-height: ${wide}px`;
@@ -244,12 +244,12 @@ function figureOptionsFor(session: ChallengeSession | null): FigureOptions {
   };
 }
 
-async function baselineStage(context: PanelContext<Strings>, actor: stage.Actor) {
-  const [{ stageLabels }, words] = await Promise.all([
+async function baselineRing(context: PanelContext<Strings>, actor: ring.Actor) {
+  const [{ designLabels }, words] = await Promise.all([
     import('../../../www/src/sandbox/baseline/labels.js'),
     context.t.contrast(),
   ]);
-  return stage.mount(context, (run) => stageLabels(run as BaselineRun, words), actor);
+  return ring.mount(context, (run) => designLabels(run as BaselineRun, words), actor);
 }
 
 /** Scrolls an element into view within its column, without scrolling the page. */

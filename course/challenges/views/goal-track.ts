@@ -1,4 +1,4 @@
-// The progress towards the goal, at the top of the stage.
+// The progress towards the goal, at the top of the ring.
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { EventView } from '../../../www/src/analysis/index.js';

@@ -1,4 +1,4 @@
-// The offered moves as buttons: a bar below the stage, and a list beside it. A button that does not apply keeps its place.
+// The offered moves as buttons: a bar below the ring, and a list beside it. A button that does not apply keeps its place.
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
@@ -21,7 +21,7 @@ function moveButtons(board: Board, moves: readonly Move[]): unknown {
   return repeat(moves, (move) => JSON.stringify(move), button);
 }
 
-/** What is always within reach: the waits, moves that have no place on the stage, Hint and Undo. */
+/** What is always within reach: the waits, moves that have no place in the ring, Hint and Undo. */
 export function playBar(board: Board): TemplateResult | typeof nothing {
   const { session, words } = board;
   const { challenge, attempt, state } = session;

@@ -13,7 +13,7 @@ import { showPartition } from './social-image.mjs';
  */
 const CALLOUTS = [
   ['[data-do="write"]', 1.25, 0.2],
-  ['.stage', 0.27, 0.2],
+  ['.ring-slot', 0.27, 0.2],
   ['.sentence', 0.86, 0.5],
   ['.dock', 0.5, 0.15],
   ['.logs', 0.14, 0.12],

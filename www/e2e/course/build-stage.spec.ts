@@ -17,7 +17,7 @@ const TRIALS = 50;
 
 const pane = (page: Page) => page.locator('.playground.own');
 const hashOf = (page: Page) => pane(page).getAttribute('data-hash');
-const server = (page: Page, id: number) => pane(page).locator(`.stage [data-server="${id}"]`);
+const server = (page: Page, id: number) => pane(page).locator(`.ring-slot [data-server="${id}"]`);
 const labelOf = async (page: Page, id: number) => (await server(page, id).getAttribute('aria-label')) ?? '';
 const lineOf = (source: string, text: string) => source.split('\n').findIndex((line) => line.includes(text)) + 1;
 const failureOf = (source: string, stage: Stage) => grade(source, { stage, trials: TRIALS }).failure as Failure;

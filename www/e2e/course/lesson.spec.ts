@@ -550,7 +550,7 @@ test('on a phone the violation is whole, and the logs show what was lost', async
   const badge = page.locator(`${FIGURE} .violated`);
   await expect.poll(() => badge.evaluate((node) => node.scrollWidth - node.clientWidth)).toBe(0);
   await page.getByRole('button', { name: 'Cluster' }).click();
-  await page.locator(`${FIGURE} .stage-legend summary`).click();
+  await page.locator(`${FIGURE} .ring-legend summary`).click();
   await expect.poll(() => outOfView(page, [`${FIGURE} .legend-list`])).toEqual([]);
 });
 

@@ -74,7 +74,7 @@ test('the measurement finds each kind of fault', { tags: ['chromium'] }, async (
     (html) => {
       document.body.attachShadow({ mode: 'open' }).innerHTML = html;
     },
-    `<svg class="stage" width="300" height="150" font-size="12">
+    `<svg class="ring-slot" width="300" height="150" font-size="12">
        ${server(1, 50, '<text class="name" x="-8">S1</text><text class="word" x="25" y="12">Leader</text>')}
        ${server(2, 100, '')}
        <text y="120">first</text><text x="5" y="122">second</text>

@@ -175,9 +175,9 @@ export async function unreadable(): Promise<string[] | null> {
   await new Promise((resolve) => setTimeout(resolve, REDRAW_MS));
   await nextFrame();
   const { lines, figures } = read();
-  const isLoading = partsOf(figures, '.view [data-slot], .stage').some((slot) => slot.childElementCount === 0);
+  const isLoading = partsOf(figures, '.view [data-slot], .ring-slot').some((slot) => slot.childElementCount === 0);
   if (isLoading || partsOf(figures, '.playground.waiting').length > 0 || layoutOf(lines) !== before) return null;
-  const stages = partsOf(figures, '.stage');
+  const stages = partsOf(figures, '.ring-slot');
   return [
     ...new Set([
       ...stages.flatMap((stage) => serverProblems(stage, lines)),

@@ -34,7 +34,7 @@ test.for([
   const lines = () => figure.locator('.log-request:visible').allTextContents();
   await expect.poll(lines).toContain(line);
   await page.setViewportSize({ width: 1366, height: 660 });
-  await figure.locator('.stage-client.highlighted').first().waitFor();
+  await figure.locator('.ring-client.highlighted').first().waitFor();
   await expect.poll(lines).toEqual([]);
 });
 

@@ -48,7 +48,7 @@ test('isolate and inspect do what the menu of a server does', async () => {
   });
   await page.keyboard.press('Control+z');
   await expect.poll(hash).not.toBe(isolated);
-  await page.locator('.stage [data-server="2"]').first().press('Enter');
+  await page.locator('.ring-slot [data-server="2"]').first().press('Enter');
   await page.getByRole('menuitem', { name: 'Isolate' }).click();
   await expect.poll(hash).toBe(isolated);
 

@@ -29,7 +29,7 @@ const stepOf = (page: Page) => page.evaluate(() => raft.cluster.frame().header.s
 const press = (name: string) => (element: Locator) => clickControl(element, `[data-do="${name}"]`);
 const call = (script: string) => (element: Locator) => element.page().evaluate(`${script}; 0`);
 const choose = (subject: string, name: string) => async (element: Locator) => {
-  await element.locator(`.stage ${subject}`).first().press('Enter');
+  await element.locator(`.ring-slot ${subject}`).first().press('Enter');
   await element.getByRole('menuitem', { name, exact: true }).click();
 };
 const times = (count: number, advance: Advance) => async (element: Locator) => {

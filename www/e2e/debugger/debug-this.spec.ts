@@ -14,7 +14,7 @@ const button = (page: Page) => page.locator('.sentence').getByRole('button', { n
 const top = async (part: Locator) => (await part.boundingBox())?.y ?? Number.NaN;
 const layout = (page: Page) =>
   Promise.all(
-    ['.stage', '.sentence', '.logs', '.dock'].map((part) => page.locator(`#playground ${part}`).boundingBox()),
+    ['.ring-slot', '.sentence', '.logs', '.dock'].map((part) => page.locator(`#playground ${part}`).boundingBox()),
   );
 /** Whether it is on the screen, and no ancestor cuts it off. */
 const isShown = (part: Locator) =>

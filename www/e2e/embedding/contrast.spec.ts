@@ -279,11 +279,11 @@ test('a design that cannot be loaded is reported, and another experiment still o
 test('on a laptop everything is visible without scrolling, and nothing moves the stage', async () => {
   for (const scenario of ['write-all', 'async-primary', 'read-write-quorums']) {
     const { page, element, problems } = await open(scenario, { viewport: { width: 1366, height: 660 } });
-    const stage = await element.locator('.stage').boundingBox();
+    const stage = await element.locator('.ring-slot').boundingBox();
     await advance(element, 2_000);
     await element.locator('[data-do="check-history"]').click();
     await element.locator('.rung').first().waitFor();
-    await expect.poll(() => element.locator('.stage').boundingBox()).toEqual(stage);
+    await expect.poll(() => element.locator('.ring-slot').boundingBox()).toEqual(stage);
     const overflows = (node: Element) => node.scrollHeight > node.clientHeight || node.scrollWidth > node.clientWidth;
     for (const box of ['html', 'body > main', 'raft-contrast .main', 'raft-contrast .request'])
       await expect.poll(() => page.locator(box).evaluate(overflows), { message: `${scenario} ${box}` }).toBe(false);

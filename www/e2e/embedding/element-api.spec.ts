@@ -188,7 +188,8 @@ test('<raft-playground>: attributes name the run, and methods and events follow 
 test('<raft-playground>: controls, layouts, language, parts and custom properties', QUICK, async () => {
   const { page, element, problems } = await embed('<raft-playground scenario="figure-8"></raft-playground>');
   await next(page, 'ready');
-  const visible = () => Promise.all(['.stage', '.log-view', '.tools'].map((name) => element.locator(name).isVisible()));
+  const visible = () =>
+    Promise.all(['.ring-slot', '.log-view', '.tools'].map((name) => element.locator(name).isVisible()));
   await expect.poll(visible).toEqual([true, false, false]);
   await set(element, { controls: 'mini' });
   await expect.poll(visible).toEqual([true, true, false]);

@@ -27,7 +27,7 @@ test('the header grows with the text of the title', async () => {
   const element = await open('raft-playground', 1000, 660, '::part(title) { font-size: 26px }');
   const title = await boxOf(element.getByRole('heading', { name: /Split brain/ }));
   const controls = await boxOf(element.locator('.scenario-tools'));
-  const stage = await boxOf(element.locator('.stage'));
+  const stage = await boxOf(element.locator('.ring-slot'));
   expect(title.height).toBeGreaterThan(2 * 26);
   expect(controls.top).toBeGreaterThanOrEqual(title.bottom);
   expect(stage.top).toBeGreaterThan(controls.top + controls.height / 2);
@@ -100,7 +100,7 @@ test.for([
 test('with height: auto the actions move to the side in a low window, and back in a tall one', async () => {
   const element = await open('raft-playground', 680, 660, 'raft-playground { height: auto }');
   const isAtSide = async () =>
-    (await boxOf(element.locator('.tool-row'))).right <= (await boxOf(element.locator('.stage'))).left;
+    (await boxOf(element.locator('.tool-row'))).right <= (await boxOf(element.locator('.ring-slot'))).left;
   for (const height of [400, 660]) {
     await element.page().setViewportSize({ width: 680, height });
     await expect.poll(isAtSide).toBe(height === 400);

@@ -63,7 +63,7 @@ test.each([680, 720, PHONE_COLUMN].flatMap((width) => [FREE_PLAY, CAPTIONED].map
     await expect.poll(() => scrollers(element)).toEqual([]);
     await expect.poll(() => element.evaluate((node) => node.clientHeight)).toBe(WINDOW_HEIGHT);
     const scrolled = () => element.page().evaluate(() => scrollY);
-    for (const part of ['.stage', '.sentence', '.logs']) {
+    for (const part of ['.ring-slot', '.sentence', '.logs']) {
       const before = await scrolled();
       await wheelOver(element.locator(part));
       await expect.poll(scrolled, { message: part }).toBe(before + 60);
@@ -86,7 +86,7 @@ test.each([
     .toBe(true);
 });
 
-test.for(['.stage', '[data-server="1"]', '.sentence', '.logs'])(
+test.for(['.ring-slot', '[data-server="1"]', '.sentence', '.logs'])(
   'a swipe over %s scrolls the post',
   async (part, { skip }) => {
     skip(site.browser.browserType().name() !== 'chromium', 'only Chromium can be sent a swipe');
@@ -121,7 +121,7 @@ test.each([680, PHONE_COLUMN])('at %i px, a tab opens its panel, and an action c
   await expect.poll(() => scrollers(element)).toContain('workspace is-scrolled');
   await element.locator('[data-do="write"]').click();
   await expect.poll(() => scrollers(element)).toEqual([]);
-  await expect.poll(() => isInView(element.locator('.stage'))).toBe(true);
+  await expect.poll(() => isInView(element.locator('.ring-slot'))).toBe(true);
 });
 
 test.each([680, PHONE_COLUMN])('at %i px, the attribute tab opens its panel', async (width) => {

@@ -94,7 +94,7 @@ test('each target marks or reveals something', async () => {
   const marks = {
     'S1-S2': '.link.highlighted[data-link="1 2"]',
     '#1-2': '.log-cell.highlighted[data-at="2:2:2"]',
-    'client:a': '.stage-client.highlighted',
+    'client:a': '.ring-client.highlighted',
     quorums: '.quorum-key .badge.star',
     timeouts: 'tspan.revealed:text-matches("[0-9]+ ms")',
     votes: 'tspan.revealed:has-text("voted S")',

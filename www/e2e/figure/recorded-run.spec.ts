@@ -44,7 +44,7 @@ function drop(element: Locator, text: string): Promise<void> {
   }, text);
 }
 
-const server = (element: Locator, id: number) => element.locator(`.stage [data-server="${id}"]`);
+const server = (element: Locator, id: number) => element.locator(`.ring-slot [data-server="${id}"]`);
 const label = (element: Locator, id: number) => server(element, id).getAttribute('aria-label');
 const notice = (element: Locator) => element.locator('.notice').textContent();
 

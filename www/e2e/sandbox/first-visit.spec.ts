@@ -78,7 +78,7 @@ test.for(['write', 'read'])('without a leader, a %s gets one message, which says
   await expect.poll(text('.narration')).toContain('Press Play');
   await button(name).click();
   await expect.poll(text('.narration')).toContain('There is no leader yet. Press Play');
-  await expect.poll(text('.notice, .stage-client')).toBe('');
+  await expect.poll(text('.notice, .ring-client')).toBe('');
 });
 
 test("a server's first menu has both reads, and nothing that is disabled", async () => {

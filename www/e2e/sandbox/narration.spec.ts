@@ -41,7 +41,7 @@ test('the line follows each of the five actions, a crash and a restart', async (
     .poll(() => element.locator('.tool-row button:not(.option):visible').allInnerTexts())
     .toEqual(['Write', 'Read', 'Partition', 'Add server', 'Snapshot', 'Tools']);
   await electS1();
-  const stage = await element.locator('.stage').boundingBox();
+  const stage = await element.locator('.ring-slot').boundingBox();
   for (const [control, sentence] of [
     ['[data-do="write"]', /^Write x = 1: confirmed\. 5 of 5 servers have a copy/],
     ['[data-do="read"]', /^Read x: 1\./],
@@ -57,7 +57,7 @@ test('the line follows each of the five actions, a crash and a restart', async (
     await expect.poll(() => position(element)).toMatchObject({ timeMs });
     await settle();
     await expect.poll(line).toMatch(sentence);
-    await expect.poll(() => element.locator('.stage').boundingBox()).toEqual(stage);
+    await expect.poll(() => element.locator('.ring-slot').boundingBox()).toEqual(stage);
   }
   await element.evaluate((node) => node.setAttribute('speed', '1'));
   await press('addServer');
@@ -165,7 +165,7 @@ test('the line says what a change of membership, a pause, a timeout and a transf
     [{ type: 'changeMembership', remove: 2 }, /^You asked to remove S2\. .*S2 is removed\./],
     [{ type: 'changeMembership', remove: 2 }, /^You asked to remove S2\. \S/],
   ] as const) {
-    await element.locator('.stage').evaluate((stage, detail) => {
+    await element.locator('.ring-slot').evaluate((stage, detail) => {
       stage.dispatchEvent(new CustomEvent('raft-command', { detail: { name: 'act', detail }, bubbles: true }));
     }, action);
     await settle();
@@ -211,7 +211,7 @@ test('the arrows skip the timers of spares both ways, but not with Shift or at a
 
   const skipped = visited.findIndex((step, i) => step !== i + 1) + 1;
   await element.evaluate((node: RaftPlayground, step) => node.seek(step), skipped - 1);
-  await element.locator('.stage').evaluate((stage) => {
+  await element.locator('.ring-slot').evaluate((stage) => {
     const detail = { name: 'breakpoint', detail: { do: 'add', when: { kind: 'electionTimeout' } } };
     stage.dispatchEvent(new CustomEvent('raft-command', { detail, bubbles: true }));
   });
@@ -239,11 +239,11 @@ test('Step stops at a caption, and has a line of its own below it', async () => 
   );
   await click('Step');
   await expect.poll(() => position(element)).toMatchObject({ timeMs: 2 });
-  const stage = await element.locator('.stage').boundingBox();
+  const stage = await element.locator('.ring-slot').boundingBox();
   await click('Step');
   await expect.poll(stepLine).toContain('times out');
   await expect.poll(() => element.locator('[part="caption"]').innerText()).toBe('Early.');
-  await expect.poll(() => element.locator('.stage').boundingBox()).toEqual(stage);
+  await expect.poll(() => element.locator('.ring-slot').boundingBox()).toEqual(stage);
 });
 
 test('while a server is added, the request for its vote takes a press of its own', async () => {

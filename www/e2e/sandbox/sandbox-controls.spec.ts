@@ -211,7 +211,7 @@ test.each(['en-US', 'zh-CN'])('in %s, Figure 8 shows its ring, caption, logs and
     [1366, 360],
   ] as const) {
     await page.setViewportSize({ width, height });
-    for (const part of ['.stage', '.sentence', '.logs table', '.tabs'])
+    for (const part of ['.ring-slot', '.sentence', '.logs table', '.tabs'])
       await expect.poll(() => isInView(element.locator(part)), { message: `${part} at ${width}` }).toBe(true);
   }
 });
@@ -221,6 +221,6 @@ test('the notice about a branch covers neither the cluster nor the sentence', as
   await page.keyboard.press('Shift+J');
   await button('Write').click();
   const notice = element.locator('.notice', { hasText: 'branch 1' });
-  for (const part of ['.stage', '.captions'])
+  for (const part of ['.ring-slot', '.captions'])
     await expect.poll(async () => overlap(await boxOf(notice), await boxOf(element.locator(part)))).toBe(false);
 });

@@ -21,7 +21,7 @@ test('with enough room, a form opens beside its button and covers nothing', asyn
     const form = await openForm(sandbox, name);
     const write = await boxOf(button('Write'));
     expect(form.left - write.right, name).toBeLessThan(20);
-    for (const part of ['.tool-row', '.stage', '.sentence', '.logs', '.side'])
+    for (const part of ['.tool-row', '.ring-slot', '.sentence', '.logs', '.side'])
       await expect.poll(async () => overlap(form, await boxOf(element.locator(part))), { message: part }).toBe(false);
     await expect.poll(() => isInView(button('Crash'))).toBe(true);
   }

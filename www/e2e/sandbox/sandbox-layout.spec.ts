@@ -40,7 +40,7 @@ test.each([
   [683, 330],
 ])('at %i × %i the servers, Write, the sentence and Step are in view', async (width, height) => {
   await open(width, height);
-  for (const part of [button('Write'), button('Step'), element.locator('.sentence'), element.locator('.stage')])
+  for (const part of [button('Write'), button('Step'), element.locator('.sentence'), element.locator('.ring-slot')])
     await expect.poll(() => isInView(part)).toBe(true);
   await expect.poll(() => element.locator('[part~="node"]:visible').count()).toBe(5);
 });

@@ -120,7 +120,9 @@ test('the request form leaves the cluster its room, and Write shows what it send
   await element.evaluate((node: RaftPlayground) => void node.cluster?.advance(500));
   const shown = element.locator('[data-do="write"] .next-write');
   await openRequestForm(element);
-  await expect.poll(() => element.locator('.stage').evaluate((node) => node.clientHeight)).toBeGreaterThanOrEqual(185);
+  await expect
+    .poll(() => element.locator('.ring-slot').evaluate((node) => node.clientHeight))
+    .toBeGreaterThanOrEqual(185);
   await element.locator('[name="key"]').fill('city');
   await element.locator('[name="value"]').fill('Paris');
   await element.locator('[data-act="write"]').click();

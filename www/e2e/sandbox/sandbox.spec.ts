@@ -67,7 +67,7 @@ test('the request form has visible labels and leaves the stage uncovered', async
     .poll(() => element.locator('.write label > span:not(.visually-hidden)').allTextContents())
     .toEqual(['Client', 'Operation', 'Kind of read', 'Key', 'Send to']);
   const [form, stage] = await Promise.all(
-    ['.tool-sheet', '[data-slot="stage"]'].map((part) => element.locator(part).boundingBox()),
+    ['.tool-sheet', '[data-slot="ring"]'].map((part) => element.locator(part).boundingBox()),
   );
   expect(Number(form?.x) + Number(form?.width)).toBeLessThanOrEqual(Number(stage?.x));
 });

@@ -43,7 +43,7 @@ async function drop(name: string, text: string, size = 0): Promise<void> {
       const dataTransfer = new DataTransfer();
       dataTransfer.items.add(file);
       const carried = size ? { files: [file], types: ['Files'], dropEffect: 'none' } : dataTransfer;
-      const target = node.shadowRoot?.querySelector('.stage');
+      const target = node.shadowRoot?.querySelector('.ring-slot');
       for (const type of ['dragenter', 'dragover', 'drop']) {
         const event = new DragEvent(type, { bubbles: true, cancelable: true, dataTransfer });
         if (size) Object.defineProperty(event, 'dataTransfer', { value: carried });
@@ -250,7 +250,7 @@ test('an invalid file that is dropped before a run has loaded is reported, and t
   const release = await holdBack(page, '**/*.wasm');
   await page.goto(`${site.url}#sandbox`);
   element = page.locator('raft-playground');
-  await element.locator('.stage').waitFor({ state: 'attached' });
+  await element.locator('.ring-slot').waitFor({ state: 'attached' });
   await drop('cut.json', '{"version":');
   await expect.poll(() => notice().textContent()).toMatch(/cut\.json|Loading/);
   release();

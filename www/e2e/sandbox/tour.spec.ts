@@ -57,7 +57,7 @@ function isOnTop(element: Locator, target: string): Promise<boolean> {
   }, target);
 }
 
-const CLUSTER = '[data-slot="stage"] .ring-view';
+const CLUSTER = '[data-slot="ring"] .ring-view';
 const LEADER = `${CLUSTER} .leader[data-server] .shape`;
 
 const TARGETS = [

@@ -102,7 +102,7 @@ for (const width of [360, 1280]) {
       for (let i = 0; i < 10_000 && (cluster?.scriptPosition() ?? 0) < lines; i++) {
         cluster?.step();
         node.refresh();
-        places.add(['.expectations', '.stage', '.tools', '.logs', '.transport'].map(top).join(' '));
+        places.add(['.expectations', '.ring-slot', '.tools', '.logs', '.transport'].map(top).join(' '));
         captions.add(shadowRoot?.querySelector('.caption')?.textContent ?? '');
       }
       return { places: [...places], captions: captions.size };

@@ -174,7 +174,7 @@ describe('five servers', () => {
     });
     await element.locator('[data-server].crashed').waitFor();
     await expect.poll(() => element.locator('[data-server].elected').count()).toBe(0);
-    await element.locator('.stage-legend summary').click();
+    await element.locator('.ring-legend summary').click();
     await element.locator('[data-do="quorums"]').click();
     await expect
       .poll(() => element.locator('.decided li.elected').textContent())
@@ -265,7 +265,7 @@ for (const width of [1280, 360]) {
 
 test('on a stage that is scaled down, a drag still joins and parts the servers that it points at', async () => {
   await open('#servers=5&seed=11', { reducedMotion: 'reduce', viewport: { width: 240, height: 900 } });
-  await element.locator('.stage').evaluate(({ style }) => style.setProperty('max-inline-size', '220px'));
+  await element.locator('.ring-slot').evaluate(({ style }) => style.setProperty('max-inline-size', '220px'));
   const scale = () => element.locator('svg.ring').evaluate((ring: SVGSVGElement) => ring.getScreenCTM()?.a);
   await expect.poll(scale).toBeLessThan(0.8);
   const { x, y } = await centre(3);

@@ -33,7 +33,7 @@ function writeForty(cluster: Cluster): void {
 test.each([3, 5, 7])('on a phone with %i servers, ordinary labels take no room from the ring', async (servers) => {
   const { element, act } = await openSandbox(site, 390, 664, servers);
   await element.locator('.log-mentions').waitFor();
-  const boxes = () => Promise.all(['.stage', '.logs'].map((part) => boxOf(element.locator(part))));
+  const boxes = () => Promise.all(['.ring-slot', '.logs'].map((part) => boxOf(element.locator(part))));
   const before = await boxes();
   await act((cluster) => {
     const leader = cluster.frame().servers.find(({ role }) => role === 3)?.id ?? 1;

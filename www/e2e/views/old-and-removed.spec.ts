@@ -31,7 +31,7 @@ test('a figure has a wall and an old leader, whose answer goes when it steps dow
   const marks = [
     page.getByText('Old leader', { exact: true }),
     page.locator('.link.walled'),
-    page.locator('.stage-client'),
+    page.locator('.ring-client'),
   ];
   const counts = () => Promise.all(marks.map((mark) => mark.count()));
   await expect.poll(counts).toEqual([1, 6, 1]);

@@ -1,6 +1,6 @@
 import type { Action, OperationView, Scenario } from './index.js';
 
-/** What the stage shows of a run besides its current frame. */
+/** What the ring shows of a run besides its current frame. */
 export interface RingFacts {
   quorums: Quorums;
   links: LinkQualities;
@@ -113,7 +113,7 @@ export const NO_FACTS: RingFacts = {
   links: { usual: usualQuality(undefined), special: new Map() },
 };
 
-/** What the stage shows for a baseline design, in place of Raft's roles, terms and messages. */
+/** What the ring shows for a baseline design, in place of Raft's roles, terms and messages. */
 export interface DesignLabels {
   /** A server's role, and the text in place of its term, which may be empty. */
   server(id: number): { role: string; tag: string };

@@ -26,7 +26,7 @@ async function viewsAt(caption: number, language: 'en' | 'zh') {
   const { id = 0 } = scene.run.messages().find(({ kind }) => kind === 'InstallSnapshot') ?? {};
   return {
     rows: marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join('|'),
-    ring: JSON.stringify(ringScene(scene, 650).stage.labels),
+    ring: JSON.stringify(ringScene(scene, 650).ring.labels),
     explanation: explainMessage(scene.run, id, scene.t)?.text,
   };
 }

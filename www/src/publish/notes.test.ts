@@ -77,18 +77,18 @@ describe.for([298, 338, 650])('at %i px', (width) => {
       ).at(-1) as PosterMoment;
       const { run } = scene;
       const height = minimumSize(run.frame().header.servers).height + noteRoomPx(displayOf(run), width);
-      const { stage, table } = ringScene(scene, width, height);
-      const { geometry } = stage.context;
+      const { ring, table } = ringScene(scene, width, height);
+      const { geometry } = ring.context;
       for (const text of LONG)
-        expect(lettersOf(stage.annotations.flatMap(({ lines }) => lines))).toContain(lettersOf([text]));
-      const boxes = stage.annotations.map((one) => ({
+        expect(lettersOf(ring.annotations.flatMap(({ lines }) => lines))).toContain(lettersOf([text]));
+      const boxes = ring.annotations.map((one) => ({
         ...one,
         x: one.left + one.width / 2,
         y: one.top + one.height / 2,
       }));
-      const labels = [...stage.placement.values()].flatMap((choice) => choice?.spot ?? []);
+      const labels = [...ring.placement.values()].flatMap((choice) => choice?.spot ?? []);
       for (const box of boxes) {
-        const others = [...labels, ...stage.flights, ...boxes, ...(table ? [table.box] : [])];
+        const others = [...labels, ...ring.flights, ...boxes, ...(table ? [table.box] : [])];
         expect(others.filter((other) => other !== box && overlap({ ...box, height: box.height - 1 }, other))).toEqual(
           [],
         );

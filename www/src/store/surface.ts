@@ -57,7 +57,7 @@ const OFFERS = {
   ring:                ['post', 'post', 'post',   'lesson', 'lesson', 'lesson', 'full', 'full',  'full'],
   /** The logs are laid out for the whole story (`post`), fit a box (`lesson`), or scroll and have details (`full`). */
   logs:                ['post', 'post', 'post',   'lesson', 'lesson', 'lesson', 'full', 'full',  'full'],
-  /** The stage has a legend. Logs that fit a box have one too, and list the requests while the ring is hidden. */
+  /** The ring has a legend. Logs that fit a box have one too, and list the requests while the ring is hidden. */
   hasLegend:           [_,      _,      _,        X,        _,        X,        X,      X,       X],
   /** The ring is round, and may draw a partition as islands. */
   hasRoundRing:        [_,      _,      _,        _,        _,        _,        _,      X,       X],
@@ -83,11 +83,11 @@ const OFFERS = {
   canAct:              [_,      _,      _,        X,        _,        X,        X,      X,       X],
   /** A drag makes a partition or edits a link. A challenge offers this only as one of its moves. */
   hasGestures:         [_,      _,      _,        _,        _,        _,        X,      X,       X],
-  /** What the user selects is marked, and shown in the panels beside the stage. */
+  /** What the user selects is marked, and shown in the panels beside the ring. */
   hasInspector:        [_,      _,      _,        _,        _,        _,        X,      X,       X],
   /** It is the Sandbox, on the site or in a post: it narrates the user's moves, and Undo covers them. */
   isSandbox:           [_,      _,      _,        _,        _,        _,        _,      X,       X],
-  /** The action bar has Heal, and the controls of the scenario lie over the stage. */
+  /** The action bar has Heal, and the controls of the scenario lie over the ring. */
   hasActionBar:        [_,      _,      _,        _,        _,        _,        _,      X,       X],
   /** A membership change goes on by itself. Otherwise only its recorded requests are replayed. */
   continuesMembership: [_,      _,      _,        _,        _,        _,        X,      X,       X],

@@ -62,7 +62,7 @@ export interface UiState extends RunView {
   asksWhy: boolean;
   /** The Events tab lists the user's actions. */
   showsActions: boolean;
-  /** The stage shows the quorums of the last election and commit. */
+  /** The ring shows the quorums of the last election and commit. */
   quorums: boolean;
   /** What the views highlight. */
   highlight: Highlight;

@@ -27,7 +27,7 @@ export function nextWrite({ actions }: Trial, server: number): Action {
   return { type: 'propose', server, command: `c${number}` };
 }
 
-/** What the stage's gestures and keys ask for, if a trial can do it. */
+/** What the ring's gestures and keys ask for, if a trial can do it. */
 export function fromEngine(action: EngineAction, frame: Frame): Action | null {
   const { type } = action;
   if (type === 'heal') return { type };

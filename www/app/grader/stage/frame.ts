@@ -23,8 +23,8 @@ const panelOf = (view: View): PanelName => (view === 'console' ? 'caption' : vie
 export function visiblePanels(session: StageSession, { asksWhy }: UiState): PanelName[] {
   const view = session.view.value;
   const panels: PanelName[] = ['status', 'transport', panelOf(view)];
-  // The diagram needs the stage's room.
-  if (view !== 'diagram') panels.push('stage');
+  // The diagram needs the ring's room.
+  if (view !== 'diagram') panels.push('ring');
   if (view === 'events' && asksWhy) panels.push('why');
   return panels;
 }
@@ -46,7 +46,7 @@ export function frame(props: Props, session: StageSession): TemplateResult {
       data-lacks=${lacks} data-hash=${shown?.hash ?? nothing} lang=${t.tag}>
       <div class="main">
         <div class="own-tools" role="group" aria-label=${words.actions}>${shown ? tools(props, session, shown) : nothing}</div>
-        <div class="stage" data-slot="stage" ?hidden=${!visible.has('stage')}></div>
+        <div class="ring-slot" data-slot="ring" ?hidden=${!visible.has('ring')}></div>
         <div class="panels">${tabs(props, session)}${VIEWS.map(panel)}</div>
         <div class="dock">
           <p class="notice ${state.notice.problem ? 'problem' : ''}" role="status">${noticeContent(state, t)}</p>

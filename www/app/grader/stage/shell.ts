@@ -10,7 +10,7 @@ import { COMMAND_EVENT, type Command } from '../../../src/store/commands/command
 import type { Store } from '../../../src/store/store.js';
 import type { PanelContext, RunPanel } from '../../../src/ui/panel.js';
 import { dispatch } from '../../../src/ui/view.js';
-import * as stage from '../../../src/views/ring/panel.js';
+import * as ring from '../../../src/views/ring/panel.js';
 import { fromEngine, MAX_MS, menuOf, nextWrite } from './by-hand.js';
 import { frame, visiblePanels } from './frame.js';
 import { callLine, consoleLines } from './panels.js';
@@ -103,12 +103,12 @@ function lookOf({ state }: Store, session: StageSession, t: Strings): PanelLayou
     ...allPanels(t, {
       status: (context) => callLine(context, session),
       caption: (context) => consoleLines(context, session),
-      stage: (context) => mountStage(context, session),
+      ring: (context) => mountRing(context, session),
     }),
   };
 }
 
-function mountStage(context: PanelContext<Strings>, session: StageSession): RunPanel {
+function mountRing(context: PanelContext<Strings>, session: StageSession): RunPanel {
   const { root, store, t } = context;
   const canAct = () => session.shown.value?.isByHand ?? false;
   // A click on what has no menu shows its state.
@@ -116,7 +116,7 @@ function mountStage(context: PanelContext<Strings>, session: StageSession): RunP
     const { name, detail } = (event as CustomEvent<Command>).detail;
     if (name === 'select' && (!canAct() || detail.kind === 'message')) session.view.value = 'inspect';
   });
-  return stage.mount(context, undefined, {
+  return ring.mount(context, undefined, {
     canAct,
     menuOf(run, selection) {
       const { trial } = session;

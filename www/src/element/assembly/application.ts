@@ -48,18 +48,18 @@ import logControls from '../../views/logs/controls.css?inline';
 import * as logs from '../../views/logs/panel.js';
 import gestures from '../../views/ring/input/gestures.css?inline';
 import legend from '../../views/ring/legend.css?inline';
-import * as stage from '../../views/ring/panel.js';
+import * as ring from '../../views/ring/panel.js';
 
 export { mountApp } from './mounted-app.js';
 
-/** The stage in this set has menus and a legend, unlike that of a recorded figure. */
+/** The ring in this set has menus and a legend, unlike that of a recorded figure. */
 const ALL_PANELS: PanelSet<Strings> = {
   ...PANELS,
   title: title.mount,
   scenario: scenario.mount,
   sentence: sentence.mount,
   toolbar: toolbar.mount,
-  stage: stage.mount,
+  ring: ring.mount,
   logs: (context) => (context.store.surface.logs === 'post' ? PANELS.logs(context) : logs.mount(context)),
   drawing: async (context) => (await import('../../views/drawings/panel.js')).mount(context, collapsible(context)),
   controls: (context) => PANELS.controls(context, () => lessonSpeed(context)),
@@ -71,7 +71,7 @@ const SLOW_MOTION = 0.2;
 
 /** The panels of each layout, besides the open tab. */
 const LAYOUTS = {
-  sandbox: ['title', 'scenario', 'toolbar', 'stage', 'sentence', 'logs', 'transport'],
+  sandbox: ['title', 'scenario', 'toolbar', 'ring', 'sentence', 'logs', 'transport'],
   lab: ['title', 'scenario', 'transport'],
 } satisfies Record<string, PanelName[]>;
 

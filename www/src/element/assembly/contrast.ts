@@ -4,7 +4,7 @@ import { computed, signal } from '@preact/signals-core';
 import type { BaselineRun } from '../../engine/baseline-run.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import css from '../../sandbox/baseline/baseline.css?inline';
-import { stageLabels } from '../../sandbox/baseline/labels.js';
+import { designLabels } from '../../sandbox/baseline/labels.js';
 import { type BaselineStrings, panelOf } from '../../sandbox/baseline/panel.js';
 import { eventList, inspector, status } from '../../sandbox/baseline/side.js';
 import { toolbar } from '../../sandbox/baseline/toolbar.js';
@@ -16,12 +16,12 @@ import { openBaseline } from '../../store/sources/contrast-source.js';
 import type { Mount } from '../../ui/panel.js';
 import { sheetOf } from '../../ui/sheet.js';
 import * as history from '../../views/history/panel.js';
-import * as stage from '../../views/ring/panel.js';
+import * as ring from '../../views/ring/panel.js';
 import { allPanels, applicationLook, fullFigureLook } from './application.js';
 import { MountedApp, type MountOptions } from './mounted-app.js';
 
 const PANELS = {
-  stage: (context) => stage.mount(context, (run) => stageLabels(run as BaselineRun, context.t.baseline)),
+  ring: (context) => ring.mount(context, (run) => designLabels(run as BaselineRun, context.t.baseline)),
   // Imported directly, because the lazy version would be downloaded only after the run is shown.
   history: history.mount,
   toolbar: panelOf(toolbar),
@@ -31,7 +31,7 @@ const PANELS = {
 } satisfies Record<string, Mount<BaselineStrings, BaselineRun>>;
 
 /** The panels besides the tabs. */
-const MAIN: PanelName[] = ['title', 'scenario', 'toolbar', 'stage', 'history', 'transport', 'status'];
+const MAIN: PanelName[] = ['title', 'scenario', 'toolbar', 'ring', 'history', 'transport', 'status'];
 
 export async function loadCode(language: string): Promise<LoadedCode> {
   const shared = await loadStrings(language);

@@ -83,7 +83,7 @@ function rowTemplate([top, ...row]: MainView[], { width, height }: Room, content
   const needed = Math.max(...row.map((view, i) => neededHeight(view, unit * (weights[i] as number), content)));
   const available = height - GAP - neededHeight(top as MainView, width, content);
   if (needed > available) return null;
-  // On a wide stage the row aims for two fifths of the height, whatever it holds, so that the servers do not move between steps.
+  // In a wide ring the row aims for two fifths of the height, whatever it holds, so that the servers do not move between steps.
   const wanted = Math.min(280, width >= WIDE_VIEW ? 0.4 * height : (needed + available) / 2);
   const rowHeight = Math.floor(Math.max(needed, Math.min(wanted, available)));
   return `"${row.map(() => top).join(' ')}" ${gridTrack(1)} "${row.join(' ')}" ${rowHeight}px / ${weights.map(gridTrack).join(' ')}`;

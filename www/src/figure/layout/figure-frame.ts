@@ -11,7 +11,7 @@ import { noticeContent } from '../../ui/notice.js';
 /** The panel that draws each view of a run. */
 export const VIEW_PANELS = {
   rows: 'rows',
-  ring: 'stage',
+  ring: 'ring',
   logs: 'logs',
   diagram: 'diagram',
   sequence: 'sequence',
@@ -20,7 +20,7 @@ export const VIEW_PANELS = {
   algorithm: 'algorithm',
 } as const satisfies Record<string, PanelName>;
 
-const SLOT_CLASSES: Record<string, string> = { rows: 'rows-view', ring: 'stage', logs: 'log-view' };
+const SLOT_CLASSES: Record<string, string> = { rows: 'rows-view', ring: 'ring-slot', logs: 'log-view' };
 
 /** The view that shares its area with a drawing. It is never the ring, because its servers would move when the drawing appears. */
 export const drawingHost = (show: FigureOptions['show']): MainView | 'rows' | undefined =>

@@ -54,7 +54,7 @@ export function lessonLook(base: PanelLayout, store: Store, figure: FigureOption
     const hasDrawing = targetsOf(highlight.value, 'drawing').length > 0;
     const isOpening = state.lessonPage === 'opening';
     const hasAlgorithm = !isOpening && offered.includes('algorithm') && (state.showsAlgorithm || !main);
-    // In a narrow box, empty logs are left out so that the stage gets their space.
+    // In a narrow box, empty logs are left out so that the ring gets their space.
     const others = views.filter((view) => view !== 'logs' || hasColumn() || hasLogs.value);
     const wanted = isOpening
       ? ['ring']

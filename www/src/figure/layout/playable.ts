@@ -34,7 +34,7 @@ function playableLook(look: PanelLayout, store: Store, element: Element): PanelL
     mount(name, context) {
       if (name === 'moves') return mountMoves({ ...context, t }, moves, allowed);
       if (name === 'caption') return mountMoveCaption({ ...context, t }, moves, takesTaps);
-      return name === 'stage' && takesTaps ? mountPlayableRing({ ...context, t }, moves) : look.mount(name, context);
+      return name === 'ring' && takesTaps ? mountPlayableRing({ ...context, t }, moves) : look.mount(name, context);
     },
   };
 }

@@ -3,7 +3,7 @@ import type { TimelineMark } from '../../analysis/events/timeline-marks.js';
 import type { Appearance, Failure, FrameMessage, FrameServer, RuleName, Words } from '../../analysis/index.js';
 import { decimal, tenths } from '../numbers.js';
 import { logs } from './features/logs.js';
-import { cluster } from './features/stage.js';
+import { cluster } from './features/ring.js';
 import { figure } from './figure.js';
 
 /** The English words of a figure with ring, logs and caption. A recorded figure downloads only these. */

@@ -4,7 +4,7 @@ import type { Appearance, FrameMessage, FrameServer, RuleName, Words } from '../
 import type { core as english } from '../en/core.js';
 import { decimal, tenths } from '../numbers.js';
 import { logs } from './features/logs.js';
-import { cluster } from './features/stage.js';
+import { cluster } from './features/ring.js';
 import { figure } from './figure.js';
 import { INVARIANTS } from './invariants.js';
 

@@ -94,7 +94,7 @@ function logProblems(captions: Caption[]): string[] {
 }
 
 function ringProblems(captions: Caption[]): string[] {
-  return captions.flatMap(({ stage: { placement, context, clients, key, servers }, table }) => {
+  return captions.flatMap(({ ring: { placement, context, clients, key, servers }, table }) => {
     const { geometry } = context;
     const boxes = [...placement].flatMap(
       ([name, choice]) => choice?.spot.map((box) => ({ name, box, ...choice })) ?? [],
@@ -136,11 +136,11 @@ describe('no entry changes its text and no column its width, every client stays,
 test.for(POSTS)('in %s, a term and a role keep their side of their server', async ([, text]) => {
   for (const captions of await captionsOf(text)) {
     const sides = new Map<string, Set<string>>();
-    for (const { stage } of captions)
-      for (const { server, tags, role } of stage.servers) {
-        const center = serverPosition(stage.context.geometry, server.id);
+    for (const { ring } of captions)
+      for (const { server, tags, role } of ring.servers) {
+        const center = serverPosition(ring.context.geometry, server.id);
         for (const [name, [label]] of Object.entries({ term: tags, role })) {
-          const [box = center] = stage.placement.get(label?.key ?? '')?.spot ?? [];
+          const [box = center] = ring.placement.get(label?.key ?? '')?.spot ?? [];
           const key = `${name} of S${server.id}`;
           const side = [box.x - center.x, box.y - center.y].map((px) => (Math.abs(px) < 14 ? 0 : Math.sign(px)));
           sides.set(key, (sides.get(key) ?? new Set()).add(side.join()));
@@ -169,7 +169,7 @@ test('a state begins with the key that a client used last, then has those in whi
   const [[caption]] = (await captionsOf(text.replace('wait 200ms', 'write b = 1\nwrite c = 1\nwait 200ms'))) as [
     Caption[],
   ];
-  const keys = caption?.stage.servers.map(({ notes }) => notes.state.values.map(({ key }) => key).join(''));
+  const keys = caption?.ring.servers.map(({ notes }) => notes.state.values.map(({ key }) => key).join(''));
   expect(keys).toEqual(['Ladcb', 'Ladcb', 'acb']);
 });
 

@@ -3,8 +3,8 @@ import type { DesignLabels } from '../../analysis/ring-facts.js';
 import type { BaselineRun } from '../../engine/baseline-run.js';
 import type { ContrastWords } from '../../i18n/en/contrast.js';
 
-/** What the stage shows for a baseline design at its current step. */
-export function stageLabels(run: BaselineRun, words: ContrastWords): DesignLabels {
+/** What the ring shows for a baseline design at its current step. */
+export function designLabels(run: BaselineRun, words: ContrastWords): DesignLabels {
   const { servers, messages } = run.view();
   const serverOf = (id: number) => servers[id - 1] as ContrastServer;
   return {

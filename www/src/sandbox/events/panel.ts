@@ -47,7 +47,7 @@ export const mount: RunMount = (context) => {
       if (store.state.showsActions && can(run, 'cluster')) return draw(nothing, actions.draw(run));
       const latest = feed.latest(run, filter, store.state.playing);
       const frame = run.frame();
-      // A spare is not on the stage, but its timers run.
+      // A spare is not in the ring, but its timers run.
       const events = latest.filter(
         ({ kind, server }) => kind === 'acted' || server === null || !isSpareIn(frame, server),
       );

@@ -19,7 +19,7 @@ interface Props extends FrameProps {
   /** Whether there is a page around the element, which the wheel and a swipe should scroll. */
   isEmbedded?: boolean;
   isBaseline: boolean;
-  /** The number of servers that the stage shows. */
+  /** The number of servers that the ring shows. */
   servers: number;
   isCaptioned?: boolean;
   /** Whether the user has acted on the current run. */
@@ -53,7 +53,7 @@ export function frame(props: Props): TemplateResult {
   const status = state.fatal ? 'broken' : hasRun ? '' : 'waiting';
   return html`
     <div class="playground full ${status} ${isBaseline ? 'baseline' : ''} ${hasCluster ? 'has-cluster' : ''} ${props.isEmbedded ? 'embedded' : ''}" data-layout=${layout} data-lacks=${lacks} part="playground" lang=${t.tag}>
-      <div class="main ${mainClasses(props)}" .style=${stageSizeStyle(props.servers)}>
+      <div class="main ${mainClasses(props)}" .style=${ringSizeStyle(props.servers)}>
         <header class="top">
           <div class="run-title">${slot('title', 'headline')}${actionIcon('down')}${state.fatal ? nothing : picker}</div>
           ${cornerButtons(props)} ${slot('scenario', 'scenario scenario-tools')}
@@ -61,7 +61,7 @@ export function frame(props: Props): TemplateResult {
         ${slot('toolbar', 'tools')}
         <div class="workspace">
           ${props.offer ? offerNotice(props.offer, t) : nothing}
-          <div class="cluster-views">${slot('stage')} ${slot('sentence')}</div>
+          <div class="cluster-views">${slot('ring', 'ring-slot')} ${slot('sentence')}</div>
           ${isBaseline ? drawing : nothing}
           <div class="logs" ?hidden=${!visible.has(below)}><div class=${isBaseline ? 'history' : 'log-view'} data-slot=${below}></div></div>
           <div class="side" @pointerdown=${holdLogs}>
@@ -133,9 +133,9 @@ function markPicker({ target }: Event): void {
   slot.closest('.top')?.classList.toggle('has-picker', slot.assignedElements().length > 0);
 }
 
-/** CSS variables for sandbox.css: the number of servers, and the stage's minimum height at two widths. */
-function stageSizeStyle(servers: number): string {
-  const heights = [0, 520].map((width) => `--stage-${width}: ${minimumSize(servers, width).height}px`);
+/** CSS variables for sandbox.css: the number of servers, and the ring's minimum height at two widths. */
+function ringSizeStyle(servers: number): string {
+  const heights = [0, 520].map((width) => `--ring-slot-${width}: ${minimumSize(servers, width).height}px`);
   return [`--_servers: ${servers}`, ...heights].join(';');
 }
 

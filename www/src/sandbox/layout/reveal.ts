@@ -13,10 +13,10 @@ const LOGS_THRESHOLDS = Array.from({ length: 51 }, (_, i) => i / 50);
  * cluster for an action from the toolbar or a button with `data-shows-cluster`. The page stays where it is.
  */
 export function revealOpenedTabs(container: HTMLElement): void {
-  const [workspace, stage, strip, panels] = ['.workspace', '.stage', '.tab-strip', '.panels'].map((selector) =>
+  const [workspace, ring, strip, panels] = ['.workspace', '.ring-slot', '.tab-strip', '.panels'].map((selector) =>
     container.querySelector(selector),
   );
-  if (!workspace || !stage || !strip || !panels) return;
+  if (!workspace || !ring || !strip || !panels) return;
   let isTabInView = true;
   const onChange = (entries: IntersectionObserverEntry[]): void => {
     isTabInView = entries.at(-1)?.isIntersecting ?? true;
@@ -37,7 +37,7 @@ export function revealOpenedTabs(container: HTMLElement): void {
     );
   container.addEventListener(COMMAND_EVENT, (event) => {
     const isAction = (event.target as Element).closest('.tools, [data-shows-cluster]') !== null;
-    if (isAction && isTabInView && workspace.scrollTop > stage.clientHeight / 2) workspace.scrollTop = 0;
+    if (isAction && isTabInView && workspace.scrollTop > ring.clientHeight / 2) workspace.scrollTop = 0;
     reveal((event as CustomEvent<Command>).detail, container, panels);
   });
 }

@@ -2,7 +2,7 @@ import type { Strings } from '../../i18n/index.js';
 
 export type StepName = keyof Strings['tour']['steps'];
 
-const CLUSTER = '[data-slot="stage"] .ring-view';
+const CLUSTER = '[data-slot="ring"] .ring-view';
 
 /** The steps in order. `target` selects what is highlighted, and `keepClear` a view that must be in sight and not covered. */
 export const STEPS: readonly { name: StepName; target: string; keepClear?: string }[] = [

@@ -4,7 +4,7 @@ import type { Comparison, ExtraView, Fact } from './lesson.js';
 import type { MainView } from './main-view.js';
 
 export interface ComparisonViews {
-  /** Shown below the stage, where there is room for both. */
+  /** Shown below the ring, where there is room for both. */
   below: MainView;
   /** Shown in any case. It has the last fact, which is the outcome. */
   main: MainView;

@@ -38,7 +38,7 @@ export interface LessonRun {
   compare?: Comparison;
   /** The run that Next leads to after this one's comparison or, if it has none, after its takeaway. */
   sequel?: string;
-  /** Shown beside the stage and the logs in every step. */
+  /** Shown beside the ring and the logs in every step. */
   view?: ExtraView;
   steps: Step[];
   takeaway: Bilingual;
@@ -49,7 +49,7 @@ export interface Comparison {
   steps: [number, number];
   /** What is measured on both sides. The last one is the outcome. */
   facts: Fact[];
-  /** Shown below the stage. Default: the view of those steps, or else the logs. */
+  /** Shown below the ring. Default: the view of those steps, or else the logs. */
   view?: ExtraView | 'logs';
   /** Targets for both sides, in place of those of their steps. */
   highlight?: string;

@@ -197,7 +197,7 @@ function placesIn(json: unknown): string[][][] {
   return [...groups.values()];
 }
 
-/** Reads every step as the stage, the inspector, the events, the causes and the diagram do, in both languages. */
+/** Reads every step as the ring, the inspector, the events, the causes and the diagram do, in both languages. */
 function showAll(run: RecordedRun): void {
   const summary = new RunSummary(run, () => undefined);
   const losses = new Losses();

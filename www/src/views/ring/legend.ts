@@ -20,7 +20,7 @@ export interface LegendState {
   network: LinkQuality | null;
 }
 
-/** The bottom edge of the stage: the legend, notes on quorums and links, and the button that asks for an explanation. */
+/** The bottom edge of the view: the legend, notes on quorums and links, and the button that asks for an explanation. */
 export class LegendView extends View {
   /** The counter's name for screen readers. A change with every message would make them drop other news. */
   #spokenCount = '';
@@ -34,7 +34,7 @@ export class LegendView extends View {
     const term = Math.max(1, ...frame.servers.map(({ lastTerm }) => lastTerm));
     const append = (emphasis: string) => (isFreePlay ? `append ${emphasis}` : 'append');
     render(
-      html`<details class="stage-legend" @toggle=${markOpen}>
+      html`<details class="ring-legend" @toggle=${markOpen}>
           <summary class="button ghost small">${t.legendTitle}</summary>
           <ul class="legend-list" tabindex=${hasTools ? 0 : nothing} aria-label=${t.legendTitle}>
             ${item('vote', 'diamond', 'M-3.2 -1.8L0 3.4L3.2 -1.8', t.legend.requestVote)}

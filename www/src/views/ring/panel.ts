@@ -33,7 +33,7 @@ const MAX_FLAT = 5;
 
 export type { Actor };
 
-/** In a wide Sandbox, these lie over the top edge of the stage. */
+/** In a wide Sandbox, these lie over the top edge of the view. */
 const SCENARIO_CONTROLS = '.scenario-tools :is(summary, select, label, .modified)';
 
 /** The ring with its legend, and with a menu on each server, link and message. */
@@ -71,7 +71,7 @@ export function mount(context: PanelContext<Strings>, labelsOf?: (run: Run) => D
     });
   const hooks = { toggleMenu, laterServers, editor, ...roundHooks };
   const ring = mountRing(context, labelsOf, hooks, actor);
-  const legend = new LegendView(childHost(context, 'stage-corner'));
+  const legend = new LegendView(childHost(context, 'ring-corner'));
   const menu = new Menu(root);
   /** The selection that the open menu belongs to. */
   let subject: { run: Run; selection: Selection } | undefined;
@@ -119,14 +119,14 @@ export function mount(context: PanelContext<Strings>, labelsOf?: (run: Run) => D
     const middle = new DOMRect(box.x + box.width / 2, box.y + box.height / 2);
     const beside =
       selection.kind === 'link' ? (at ?? middle) : new DOMRect(box.x - 8, box.y, box.width + 22, box.height);
-    const stage = root.getBoundingClientRect();
+    const area = root.getBoundingClientRect();
     const isInRing = opener instanceof SVGElement;
-    const coversTabs = isInRing && hasInspector && stage.right - beside.right < MENU_WIDTH;
+    const coversTabs = isInRing && hasInspector && area.right - beside.right < MENU_WIDTH;
     subject = { run, selection };
     menu.open(content, {
       opener,
       beside,
-      side: middle.x < stage.x + stage.width / 2 - 1 || coversTabs ? 'left' : 'right',
+      side: middle.x < area.x + area.width / 2 - 1 || coversTabs ? 'left' : 'right',
       ...(isInRing && content.secondPage && placeOutwards(root, beside)),
       within: root.closest('.playground') ?? root,
       byKeyboard: at === null,

@@ -1,4 +1,4 @@
-// In free play, old things leave the stage. Their age is simulated time, so a paused run keeps them.
+// In free play, old things leave the view. Their age is simulated time, so a paused run keeps them.
 
 import type { ClientFact } from '../../analysis/ring-facts.js';
 

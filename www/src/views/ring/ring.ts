@@ -35,7 +35,7 @@ import { drawLoss } from './marks/loss-mark.js';
 import { serverMark } from './marks/server-mark.js';
 import type { emphasize } from './messages/emphasis.js';
 import { Traffic } from './messages/traffic.js';
-import { buildScene, planOf, type SceneState, type StageScene } from './scene.js';
+import { buildScene, planOf, type RingScene, type SceneState } from './scene.js';
 import { NOTE } from './states.js';
 import { svg } from './svg.js';
 import { placeVoterTable } from './voters/place.js';
@@ -58,11 +58,11 @@ export interface RingState extends SceneState {
 }
 
 export interface RingHooks {
-  /** Absent on a stage that is not interactive. */
+  /** Absent in a view that is not interactive. */
   editor?(ring: EditedRing): NetworkEditor;
   /** The Sandbox's layout, and the islands that it may have. */
-  round?: { layOut(plan: LayoutPlan): Geometry; drawIslands(scene: StageScene): SVGTemplateResult };
-  /** How the stage differs in free play. `applies` says whether the current run is one. */
+  round?: { layOut(plan: LayoutPlan): Geometry; drawIslands(scene: RingScene): SVGTemplateResult };
+  /** How the view differs in free play. `applies` says whether the current run is one. */
   freePlay?: {
     applies(): boolean;
     slide(from: Geometry, to: Geometry, elapsedMs: number): Geometry | undefined;
@@ -103,8 +103,8 @@ export class RingView extends View<CoreStrings> {
   #size = { width: 0, height: 0 };
   #hasFooter = false;
   #measureText: Measure | undefined;
-  #scene: StageScene | undefined;
-  /** The elements that lie over the stage, and their boxes as fractions of it. */
+  #scene: RingScene | undefined;
+  /** The elements that lie over the view, and their boxes as fractions of it. */
   readonly #controls = new Set<Element>();
   #controlBoxes: Box[] = [];
   /** The layout that is drawn, interpolated between `from` and `to`. */
@@ -177,7 +177,7 @@ export class RingView extends View<CoreStrings> {
     if (isGone) (this.#tabStop as SVGElement | null)?.focus({ preventScroll: true });
   }
 
-  /** Keeps labels clear of these elements, which lie over the stage. */
+  /** Keeps labels clear of these elements, which lie over the view. */
   avoid(elements: Iterable<Element>): void {
     for (const element of elements) {
       if (!this.#controls.has(element)) this.#resize.observe(element);
@@ -200,15 +200,15 @@ export class RingView extends View<CoreStrings> {
     if (width === 0 || height === 0) return;
     this.#size = { width, height };
     this.#measureText = undefined;
-    const stage = this.root.getBoundingClientRect();
+    const area = this.root.getBoundingClientRect();
     this.#controlBoxes = [...this.#controls]
       .map((element) => element.getBoundingClientRect())
       .filter((box) => box.width > 1)
       .map((box) => ({
-        x: (box.x + box.width / 2 - stage.x) / stage.width,
-        y: (box.y + box.height / 2 - stage.y) / stage.height,
-        width: box.width / stage.width,
-        height: box.height / stage.height,
+        x: (box.x + box.width / 2 - area.x) / area.width,
+        y: (box.y + box.height / 2 - area.y) / area.height,
+        width: box.width / area.width,
+        height: box.height / area.height,
       }));
   }
 
@@ -222,7 +222,7 @@ export class RingView extends View<CoreStrings> {
     let from = this.#geometry;
     if (key !== this.#move.plan) {
       const to = (this.#hooks.round?.layOut ?? layOutInPost)(plan);
-      // Servers also glide if the ring is scaled down for them, as long as the stage keeps its size.
+      // Servers also glide if the ring is scaled down for them, as long as the view keeps its size.
       const isSameStage =
         Math.hypot(from.width * from.scale - plan.width, fullHeight(from) * from.scale - plan.height) < 1;
       if (state.style.alwaysGlides && isSameStage) from = rescaled(from, to);
@@ -266,7 +266,7 @@ export class RingView extends View<CoreStrings> {
   }
 
   /** Places the labels, and the Heal button among them. */
-  #compose(state: RingState, geometry: Geometry): StageScene {
+  #compose(state: RingState, geometry: Geometry): RingScene {
     const { t } = this;
     const [width, height] = [geometry.width, fullHeight(geometry)];
     this.#measureText ??= (state.style.matchesPoster ? measureInPost : measureIn)(this.root);
@@ -298,7 +298,7 @@ export class RingView extends View<CoreStrings> {
     return [table.box];
   }
 
-  #draw({ frame, quorums, highlight }: RingState, scene: StageScene): void {
+  #draw({ frame, quorums, highlight }: RingState, scene: RingScene): void {
     const { context, servers, clients, placement } = scene;
     const { geometry } = context;
     const all = (labels: readonly DrawnLabel[]) => labels.map((label) => drawLabel(label, placement));

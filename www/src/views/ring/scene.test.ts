@@ -1,4 +1,4 @@
-// The labels of real frames, in stages of many sizes.
+// The labels of real frames, in views of many sizes.
 
 import { expect, test } from 'vitest';
 import { readCurriculum } from '../../../../tools/scripts/site/course.mjs';
@@ -14,7 +14,7 @@ import { can, type Run } from '../../engine/run.js';
 import { Cluster } from '../../engine.js';
 import { loadStrings, type Strings } from '../../i18n/index.js';
 import { serverNames, withNames } from '../../i18n/named.js';
-import { stageLabels } from '../../sandbox/baseline/labels.js';
+import { designLabels } from '../../sandbox/baseline/labels.js';
 import { type Highlight, parseHighlight, reveals, targetsOf } from '../../scenario/presentation/highlight.js';
 import { moveTo } from '../../store/playback/pacing.js';
 import { pacedRun } from '../../store/playback/story.js';
@@ -43,7 +43,7 @@ import { lossBox } from './marks/loss-mark.js';
 import { clearLosses } from './messages/clear-losses.js';
 import { countKey } from './messages/flights.js';
 import { Losses } from './messages/losses.js';
-import { buildScene, planOf, type SceneState, type StageScene } from './scene.js';
+import { buildScene, planOf, type RingScene, type SceneState } from './scene.js';
 import { NOTE, USUAL_KEYS } from './states.js';
 import { RING_STYLES } from './style.js';
 
@@ -87,7 +87,7 @@ function sceneIn(
   [width, height]: readonly number[],
   t = en,
   reserved: number[] = [],
-  before?: StageScene,
+  before?: RingScene,
 ) {
   const hasLongNames = hasLongName(serverNames(state.frame.header.servers, t));
   const size = { width: width as number, height: height as number };
@@ -105,7 +105,7 @@ function sceneIn(
 }
 
 /** Labels of at least this importance must be there. */
-function problemsOf({ labels, placement, context, clients }: StageScene, state: SceneState, needed: number): string[] {
+function problemsOf({ labels, placement, context, clients }: RingScene, state: SceneState, needed: number): string[] {
   const { geometry } = context;
   const problems = geometry.scale < 1 ? ['it is scaled down'] : [];
   for (const { key, importance } of labels)
@@ -137,11 +137,11 @@ function problemsOf({ labels, placement, context, clients }: StageScene, state: 
   return problems;
 }
 
-const linesOf = ({ placement }: StageScene, labels: readonly { key: string }[]) =>
+const linesOf = ({ placement }: RingScene, labels: readonly { key: string }[]) =>
   labels.flatMap(({ key }) => placement.get(key)?.spot.flatMap(({ lines }) => lines ?? []) ?? []);
 
 /** A state loses no value that had room, has its keys in order, marks those that are left out, and looks like an equal one. */
-function stateProblems(scene: StageScene): string[] {
+function stateProblems(scene: RingScene): string[] {
   const { geometry, t } = scene.context;
   const first = placeLabels(scene.labels, geometry, [legendIn(geometry)]);
   const note = linesOf(scene, [{ key: NOTE }]).map((line) =>
@@ -178,7 +178,7 @@ const sizesFor = (servers: number) => [
 ];
 
 const LESSONS = readCurriculum().chapters.flatMap(({ lessons }) => lessons);
-/** Their runs are long, and their stages have nothing special. */
+/** Their runs are long, and their views have nothing special. */
 const LONG = ['fsync-ceiling', 'replicas-are-not-throughput'];
 
 const SHORT_LESSONS = LESSONS.filter((id) => !LONG.includes(id));
@@ -201,7 +201,7 @@ testSample(sampledInCi(SHORT_LESSONS, { stride: 4 }))(
           [en, false],
           [zh, true],
         ] as [Strings, boolean][]) {
-          const design = can(run, 'raft') ? null : stageLabels(run as BaselineRun, await t.contrast());
+          const design = can(run, 'raft') ? null : designLabels(run as BaselineRun, await t.contrast());
           const state = stateOf(run, moment.highlight ?? [], { still, design });
           for (const size of sizesFor(reserved.length)) {
             const needed = size[0] === 296 ? IMPORTANCE.highlighted : IMPORTANCE.term;
@@ -271,7 +271,7 @@ test('during playback, messages move no other label', async () => {
   cluster.runUntil({ type: 'leader' });
   cluster.act({ type: 'clientWrite', client: 'a', key: 'x', value: 'new' });
   cluster.advance(400);
-  let before: StageScene | undefined;
+  let before: RingScene | undefined;
   const layouts = new Set<string>();
   const named = new Set<string>();
   for (let ms = 0; ms < 200; ms += 4) {
@@ -298,14 +298,14 @@ test('during playback, messages move no other label', async () => {
   expect(scene.placement.get('role 2')?.spot[0].lines).toEqual(['Crashed']);
 });
 
-/** The Sandbox's stage on a laptop, with a form beside it, and beside the developer tools. */
+/** The Sandbox's view on a laptop, with a form beside it, and beside the developer tools. */
 const SANDBOX_SIZES = [
   { width: 743, height: 448 },
   { width: 515, height: 448 },
   { width: 794, height: 260 },
 ];
 
-function freePlayScene(run: Run, size: Size): StageScene {
+function freePlayScene(run: Run, size: Size): RingScene {
   const state = stateOf(run, [], { style: RING_STYLES.full, isFreePlay: true });
   const plan = {
     ...size,
@@ -386,7 +386,7 @@ async function crowdedCluster(seed: number, hasTraffic: boolean): Promise<Cluste
 }
 
 /** The terms that are nearer to another server than to their own. */
-const strayTerms = ({ servers, placement, context: { geometry } }: StageScene): string[] =>
+const strayTerms = ({ servers, placement, context: { geometry } }: RingScene): string[] =>
   servers.flatMap(({ server: { id }, tags: [term] }) => {
     const [box] = placement.get(term?.key ?? '')?.spot ?? [];
     if (!box) return `S${id} has no term`;
@@ -396,7 +396,7 @@ const strayTerms = ({ servers, placement, context: { geometry } }: StageScene): 
     );
   });
 
-const countedIn = (scene: StageScene) => Number.parseInt(linesOf(scene, [{ key: CLIENT_COUNT }])[0] ?? '0', 10);
+const countedIn = (scene: RingScene) => Number.parseInt(linesOf(scene, [{ key: CLIENT_COUNT }])[0] ?? '0', 10);
 
 test.each([1, 2, 3, 4, 5, 6])('seed %i: nine servers and five clients are uncovered, or counted', async (seed) => {
   const hasTraffic = seed > 4;
@@ -407,7 +407,7 @@ test.each([1, 2, 3, 4, 5, 6])('seed %i: nine servers and five clients are uncove
     ['lesson', { width: 360, height: 400 }],
     ['lesson', { width: 800, height: 260 }],
   ] as const;
-  const scenes = new Map<unknown, StageScene>();
+  const scenes = new Map<unknown, RingScene>();
   const problems: string[] = [];
   for (let round = 0; round < (hasTraffic ? 6 : 2); round++) {
     if (hasTraffic || round === 0)

@@ -11,7 +11,7 @@ import type { Display } from '../../scenario/presentation/display.js';
 import { hides } from '../../scenario/presentation/hide.js';
 import { hasClient, hasServer, reveals } from '../../scenario/presentation/highlight.js';
 import type { PlacedCallout } from '../../ui/graphics/callout.js';
-import { findPartitionGroups, NO_STATE, type StageData, snapshotProgress } from '../shared/cluster/facts.js';
+import { findPartitionGroups, NO_STATE, type RingData, snapshotProgress } from '../shared/cluster/facts.js';
 import type { Geometry, LayoutPlan } from './geometry/geometry.js';
 import { isQuiet } from './in-post.js';
 import { abbreviator } from './labels/abbreviate.js';
@@ -54,7 +54,7 @@ const NOTES = { width: 162, height: 145 };
 /** In a narrow Sandbox, only the latest clients get a card, because more would leave no room for the servers' values. */
 const NARROW_CARDS = 2;
 
-export interface SceneState extends StageData, FlightsState, LinksState {
+export interface SceneState extends RingData, FlightsState, LinksState {
   style: RingStyle;
   playing: boolean;
   isFreePlay?: boolean;
@@ -79,13 +79,13 @@ export interface Surroundings {
   geometry: Geometry;
   t: CoreStrings;
   measure: Measure;
-  /** Buttons and notes that lie over the stage. */
+  /** Buttons and notes that lie over the view. */
   controls: readonly Box[];
   /** The size of the button that heals a partition, if it is offered. */
   heal: Size | null;
 }
 
-export interface StageScene {
+export interface RingScene {
   context: LabelContext;
   inscriptions: Inscriptions;
   servers: ServerLabels[];
@@ -126,7 +126,7 @@ export const planOf = (
 });
 
 /** `before` is the previous frame's scene. It is used only during playback. */
-export function buildScene(state: SceneState, surroundings: Surroundings, before?: StageScene): StageScene {
+export function buildScene(state: SceneState, surroundings: Surroundings, before?: RingScene): RingScene {
   const { frame, quorums, playing, style } = state;
   const { geometry, t, measure, controls, heal } = surroundings;
   const flights = layOutFlights(state, geometry, measure);

@@ -15,7 +15,7 @@ import {
   type Spot,
   touches,
 } from './labels/placement.js';
-import { besideServer, MIN_FONT, onStage, sizeOf } from './labels/spots.js';
+import { besideServer, insideView, MIN_FONT, sizeOf } from './labels/spots.js';
 
 /** The most keys that a server shows, unless the state is highlighted. */
 export const USUAL_KEYS = 3;
@@ -75,11 +75,11 @@ export function valueTexts(
 export function sharedLines(
   states: readonly Pick<ServerState, 'id' | 'state'>[],
   count: number,
-  stage: LabelContext,
+  context: LabelContext,
   length = MAX_WHOLE,
 ): string[] {
-  const { t, geometry } = stage;
-  const texts = states.map(({ state }) => valueTexts(state, count, length, stage).join(' · '));
+  const { t, geometry } = context;
+  const texts = states.map(({ state }) => valueTexts(state, count, length, context).join(' · '));
   return [...new Set(texts)].map((text) => {
     const ids = states.flatMap(({ id }, i) => (texts[i] === text ? id : []));
     const isAll = ids.length === geometry.places.size && ids.length > 1;
@@ -101,7 +101,9 @@ export function* stateSpots(
   const step = lineHeight(geometry.font);
   const boxOf = (text: string) => ({ ...sizeOf(measure, text, geometry.font), lines: [text] });
   const stack = (lines: readonly string[], x: number, top: number, align = 0) =>
-    lines.map(boxOf).map((box, i) => onStage({ ...box, x: x + (align * box.width) / 2, y: top + i * step }, geometry));
+    lines
+      .map(boxOf)
+      .map((box, i) => insideView({ ...box, x: x + (align * box.width) / 2, y: top + i * step }, geometry));
   const joined = isStale || texts.length === 1 ? [] : [[texts.join(' · ')]];
   // A single value may go below its key.
   const broken = isStale || texts.length > 1 ? [] : [texts.flatMap((text) => text.split(/(?<= =) /))];
@@ -146,9 +148,9 @@ export function fitStates(
   servers: readonly ServerState[],
   { isHighlighted, showsFurtherKeys, isPicture }: StateOptions,
   controls: readonly Box[],
-  stage: LabelContext,
+  context: LabelContext,
 ): Placement {
-  const { geometry } = stage;
+  const { geometry } = context;
   if (servers.length === 0) return placement;
   const without = (left: readonly ServerState[]): Placement =>
     new Map([...placement, ...left.map(({ label }) => [label.key, null] as const)]);
@@ -180,7 +182,7 @@ export function fitStates(
   }
 
   const addValues = (placed: Placement, server: ServerState, { beside, length, mustBeTidy }: Form) => {
-    const spots = stateSpots(server, valueTexts(server.state, beside, length, stage), placed, stage);
+    const spots = stateSpots(server, valueTexts(server.state, beside, length, context), placed, context);
     return add(placed, server.label, spots, (box) => !mustBeTidy || isTidy(box, server.id));
   };
 
@@ -202,12 +204,17 @@ export function fitStates(
     const rest = servers.flatMap(({ id, state: { values, size } }) =>
       size > beside ? { id, state: { values: values.slice(beside), size: size - beside } } : [],
     );
-    const lines = sharedLines(rest, count - beside, stage, length);
+    const lines = sharedLines(rest, count - beside, context, length);
     if (count > 1 && lines.length > MAX_NOTE_LINES) return null;
     // In a small cluster, states that differ are easier to compare beside their servers, even across a link.
     if (beside === 0 && mustBeTidy && lines.length > 1 && servers.length <= SMALL_CLUSTER) return null;
-    const note = noteLabel(lines, stage);
-    return add(placed, note, note.spots(placed), (box) => isHighlighted || count === 1 || stage.isClearOfMessages(box));
+    const note = noteLabel(lines, context);
+    return add(
+      placed,
+      note,
+      note.spots(placed),
+      (box) => isHighlighted || count === 1 || context.isClearOfMessages(box),
+    );
   }
 
   const longest = Math.max(...servers.map(({ state }) => state.values.length));
@@ -224,7 +231,7 @@ export function fitStates(
   // At last, the note has only the servers without room. If it has none either, they leave out the key, and then the value.
   const lacking = servers.filter(({ label }) => !placement.get(label.key));
   if (lacking.length === 0) return placement;
-  const note = noteLabel(sharedLines(lacking, 1, stage, MAX_LENGTH), stage);
+  const note = noteLabel(sharedLines(lacking, 1, context, MAX_LENGTH), context);
   const ellipsis = { count: 0, beside: 0, length: MAX_LENGTH, mustBeTidy: false };
   // Without their keys, the values of different keys would look like a disagreement.
   const hasOneKey = new Set(servers.map(({ state }) => state.values[0]?.key)).size === 1;
@@ -264,14 +271,14 @@ function* formsOf(most: number): Generator<Form> {
         for (let beside = count; beside >= 0; beside--) yield { count, beside, length, mustBeTidy };
 }
 
-export const noteLabel = (lines: readonly string[], stage: LabelContext): Label => ({
+export const noteLabel = (lines: readonly string[], context: LabelContext): Label => ({
   key: NOTE,
   importance: IMPORTANCE.extra,
-  prefers: stage.isOutsideRing,
-  spots: () => noteSpots(lines, stage),
+  prefers: context.isOutsideRing,
+  spots: () => noteSpots(lines, context),
 });
 
-/** Spots for the note, anywhere on the stage: from the bottom up and from the middle outwards. Narrower wrapping is tried last. */
+/** Spots for the note, anywhere in the view: from the bottom up and from the middle outwards. Narrower wrapping is tried last. */
 function* noteSpots(texts: readonly string[], { geometry, measure }: LabelContext): Generator<Spot> {
   for (const room of NOTE_WIDTHS) {
     const fits = (line: string) => measure(line, MIN_FONT) <= room;

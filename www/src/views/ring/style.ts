@@ -19,7 +19,7 @@ export interface RingStyle {
   alwaysGlides: boolean;
   /** An old answer goes. Lessons and challenges refer to old answers. */
   expiresAnswers: boolean;
-  /** The stage has a key to the timers, and a note with the values of a crowd. A timer's explanation names its server. */
+  /** The view has a key to the timers, and a note with the values of a crowd. A timer's explanation names its server. */
   hasNotes: boolean;
   /** Screen readers skip the links without a fault, and get each server's whole state as its description. */
   speaksOfServers: boolean;

@@ -1,7 +1,7 @@
 import { seatBySide } from './seats.js';
 import { between, distance, firstWall, layOutPartition, middleOf, type Partition } from './walls.js';
 
-/** Positions on the stage, in CSS pixels unless the cluster is scaled. */
+/** Positions in the view, in CSS pixels unless the cluster is scaled. */
 export interface Point {
   x: number;
   y: number;
@@ -38,7 +38,7 @@ export interface Arrangement {
 }
 
 export interface Geometry extends Arrangement, Partition {
-  /** CSS pixels per unit: less than 1 on a stage that is too small. */
+  /** CSS pixels per unit: less than 1 in a view that is too small. */
   scale: number;
   groups: LayoutPlan['groups'];
   /** True if labels keep clear of the walls. */
@@ -64,11 +64,11 @@ export interface LayoutPlan {
   hasLongNames?: boolean;
   /** The height of the voter table, in CSS pixels. The ring leaves it free. */
   below?: number;
-  /** True if the ring gets flatter on a low stage, instead of being scaled down. */
+  /** True if the ring gets flatter on a low view, instead of being scaled down. */
   flattens?: boolean;
-  /** True if the ring stays in the middle of a large stage, above the voter table. */
+  /** True if the ring stays in the middle of a large view, above the voter table. */
   staysCentered?: boolean;
-  /** True if up to five servers keep the usual font on a small stage. */
+  /** True if up to five servers keep the usual font on a small view. */
   keepsFont?: boolean;
   /** The servers in the order of the ring. By default that is the order of their ids. */
   seats?: readonly number[] | undefined;
@@ -91,7 +91,7 @@ const LOW_RING = 170;
 export const MIN_DISTANCE = 56;
 export const CROWD_RADIUS = 22;
 const CROWD_WIDTH = 560;
-/** Each row has a maximum number of servers, and the smallest stage sizes at which that many are readable, narrowest first. */
+/** Each row has a maximum number of servers, and the smallest view sizes at which that many are readable, narrowest first. */
 const SIZES: readonly (readonly [servers: number, ...sizes: (readonly [width: number, height: number])[]])[] = [
   [3, [296, 220], [520, 180], [700, 160]],
   [5, [296, 250], [520, 230], [700, 190]],
@@ -114,7 +114,7 @@ const sizesFor = (servers: number) => {
 };
 
 /**
- * The smallest stage on which this many servers are readable, with their clients and the buttons at the bottom.
+ * The smallest view on which this many servers are readable, with their clients and the buttons at the bottom.
  * `servers` must include those that join later. By default the width fits the smallest phone; a larger `stageWidth`
  * needs less height.
  */
@@ -129,7 +129,7 @@ export function minimumSize(servers: number, stageWidth = 0): { width: number; h
 }
 
 /**
- * Puts the servers on a ring. The scale is `zoom`, or less if the stage is too small.
+ * Puts the servers on a ring. The scale is `zoom`, or less if the view is too small.
  */
 export function layOut(plan: LayoutPlan, zoom = 1, arrange = arrangeFlat): Geometry {
   const { width, height, groups, reserved = [] } = plan;
@@ -137,7 +137,7 @@ export function layOut(plan: LayoutPlan, zoom = 1, arrange = arrangeFlat): Geome
   const all = plan.seats ?? [...new Set([...shown, ...reserved])].sort((a, b) => a - b);
   const fits = sizesFor(all.length).map(([w, h]) => Math.min(width / w, Math.max(height / h, plan.flattens ? 1 : 0)));
   let scale = Math.min(zoom, fits.length > 0 ? Math.max(...fits) : Math.min(width, height) / 200);
-  // A stage that has not been measured yet has no size.
+  // A view that has not been measured yet has no size.
   const [w, h] = scale > 0 ? [width, height] : [600, 400];
   for (scale ||= 1; ; scale *= 0.97) {
     const below = (plan.below ?? 0) / Math.min(1, scale);
@@ -187,7 +187,7 @@ export function rescaled(geometry: Geometry, { width, height, scale }: Geometry)
   return { ...geometry, width, height, scale, places: new Map(places) };
 }
 
-/** The height that stays free for the buttons in the bottom corners. On a wide stage, the ring and the table fit between them. */
+/** The height that stays free for the buttons in the bottom corners. In a wide view, the ring and the table fit between them. */
 export const footerHeight = (width: number, hasFooter: boolean, hasTable: boolean): number =>
   hasFooter && width < (hasTable ? WIDE_WITH_TABLE : WIDE) ? FOOTER : 0;
 

@@ -45,7 +45,7 @@ export function layOutIslands(geometry: Geometry): Island[] {
   return [];
 }
 
-/** Adds a second disc where each server has its term, as far as the stage and the other sides leave room. */
+/** Adds a second disc where each server has its term, as far as the view and the other sides leave room. */
 function withTerms(sides: Disc[][], geometry: Geometry): Disc[][] {
   return sides.map((side) => {
     const others = sides.filter((other) => other !== side).flat();

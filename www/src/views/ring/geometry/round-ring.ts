@@ -30,7 +30,7 @@ const LABEL_ROOM = 24;
 /** With less height than this, the ring is flat and each label has one line. */
 const LOW = 215;
 const NARROW = 480;
-/** On a stage of this size, the voter table fits below the ring and between the buttons. */
+/** In a view of this size, the voter table fits below the ring and between the buttons. */
 const LARGE = { width: 660, height: 380 };
 /** Its room there is fixed, so that a further row moves no server. A fourth row displaces labels instead. */
 const TABLE_ROOM = tableHeight(3);
@@ -42,7 +42,7 @@ const SIDE_MARGIN = { few: 31, many: 52, crowd: 14 };
 const MIN_WIDTH = 296;
 const MIN_HEIGHT = 150;
 
-/** A ring that is as round as the stage allows, with the sides of a partition as islands. */
+/** A ring that is as round as the view allows, with the sides of a partition as islands. */
 export function layOutRoundRing(plan: LayoutPlan, allowsIslands = true): Geometry {
   const geometry = fitRing(plan);
   const islands = allowsIslands ? layOutIslands(geometry) : [];
@@ -53,7 +53,7 @@ export function layOutRoundRing(plan: LayoutPlan, allowsIslands = true): Geometr
   return { ...geometry, islands, label: spots.reduce((best, spot) => (room(spot) > room(best) + 4 ? spot : best)) };
 }
 
-/** Divides the stage between the ring, the voter table and the buttons. Only the ring is scaled down on a small stage. */
+/** Divides the view between the ring, the voter table and the buttons. Only the ring is scaled down on a small view. */
 function fitRing(plan: LayoutPlan): Geometry {
   const { width, height, hasFooter, groups, below: table = 0 } = plan;
   const hasTableInFooter = table > 0 && plan.staysCentered === true && width >= LARGE.width && height >= LARGE.height;

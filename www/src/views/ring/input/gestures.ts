@@ -10,7 +10,7 @@ export interface GestureHost {
   isOffered(): boolean;
   /** Whether the user is picking one side of a partition. Then a touch draws, and a drag from a server does nothing. */
   picking(): boolean;
-  /** If true, a touch always draws, so the page cannot be scrolled from the stage. */
+  /** If true, a touch always draws, so the page cannot be scrolled from the view. */
   takesTouch?: boolean;
   /** Whether a vertical swipe that begins at a server scrolls the page. A drag to another server must then begin sideways. */
   scrollsFromServers(): boolean;
@@ -21,7 +21,7 @@ export interface GestureHost {
 /** A drag of fewer pixels is a click. */
 const DRAG_THRESHOLD = 8;
 
-/** Drags on the stage: a loop around servers or a line between them makes a partition; a drag between two servers edits their link. */
+/** Drags in the view: a loop around servers or a line between them makes a partition; a drag between two servers edits their link. */
 export class Gestures {
   readonly element = svg('path', { class: 'stroke' });
   readonly #root: HTMLElement;

@@ -7,7 +7,7 @@ import type { Geometry } from '../geometry/geometry.js';
 import type { Size } from '../labels/placement.js';
 import type { Measure } from '../labels/spots.js';
 import type { RingState } from '../ring.js';
-import type { StageScene } from '../scene.js';
+import type { RingScene } from '../scene.js';
 import { Gestures } from './gestures.js';
 
 export interface EditedRing {
@@ -87,7 +87,7 @@ export class NetworkEditor {
       : { width: (measure(this.#options.t.heal, 13, true) + 22) / scale, height: 30 / scale };
   }
 
-  placeHeal({ placement }: StageScene): void {
+  placeHeal({ placement }: RingScene): void {
     const { label, scale } = this.#ring.geometry();
     const at = placement.get('wall')?.spot[1] ?? label;
     if (at && !this.#heal.hidden)

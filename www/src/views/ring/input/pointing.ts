@@ -1,4 +1,4 @@
-// Hit testing for the stage: finds the server at a point, and the servers that a drawn loop or line separates.
+// Hit testing for the view: finds the server at a point, and the servers that a drawn loop or line separates.
 
 import type { Geometry, Point } from '../geometry/geometry.js';
 

@@ -3,7 +3,7 @@
 import type { ClientFact } from '../../../analysis/ring-facts.js';
 import { graphemes } from '../../../util/graphemes.js';
 import { shorten } from '../../../util/shorten.js';
-import type { StageData } from '../../shared/cluster/facts.js';
+import type { RingData } from '../../shared/cluster/facts.js';
 
 /** Returns a text whole, or with about `length` characters. Both ends stay, so that a cut number reads as no other. */
 export type Abbreviate = (text: string, length: number) => string;
@@ -11,7 +11,7 @@ export type Abbreviate = (text: string, length: number) => string;
 /** The length of each piece of a text that shows where it differs from others. */
 const PIECE = 3;
 
-export function abbreviator({ states, clients }: Pick<StageData, 'states' | 'clients'>): Abbreviate {
+export function abbreviator({ states, clients }: Pick<RingData, 'states' | 'clients'>): Abbreviate {
   const texts = new Set([
     ...[...states.values()].flatMap(({ values }) => values.flatMap(({ key, value }) => [key, value])),
     ...clients.flatMap(({ operation: { key, value, expected } }) => [key, value ?? '', expected ?? '']),

@@ -2,7 +2,7 @@
 
 import { type Geometry, lineHeight, serverPosition } from '../geometry/geometry.js';
 import { type Box, IMPORTANCE, type Label, type Placement, type Spot } from './placement.js';
-import { besideServer, type Measure, onStage, sizeOf } from './spots.js';
+import { besideServer, insideView, type Measure, sizeOf } from './spots.js';
 
 export interface CaptionPart {
   /** The text, followed by shorter forms for tight spaces. */
@@ -45,7 +45,7 @@ export function layOutCaption(
     for (const text of texts) {
       const size = boxOf(text, isBold);
       const stacked = ({ x, y, width }: Box, align = 0): Spot => [
-        onStage({ ...size, x: x + (align * (size.width - width)) / 2, y: y + away * lineHeight(font) }, geometry),
+        insideView({ ...size, x: x + (align * (size.width - width)) / 2, y: y + away * lineHeight(font) }, geometry),
       ];
       const inLine = ({ x, y, width }: Box, side: number): Spot => {
         const box = boxOf(side > 0 ? `· ${text}` : `${text} ·`, isBold);

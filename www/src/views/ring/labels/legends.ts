@@ -41,7 +41,7 @@ export function wallLabel(at: Point, heal: Size | null, context: LabelContext): 
   };
 }
 
-/** The legend of the quorum badges: a column in a corner, or a row at the bottom of a narrow stage. It is never left out. */
+/** The legend of the quorum badges: a column in a corner, or a row at the bottom of a narrow view. It is never left out. */
 export function quorumKey({ election, commit }: Quorums, { geometry, t, measure }: LabelContext): KeyLabel {
   const words = t.cluster.quorumKey;
   const items: [keyof typeof BADGES, string][] = [];
@@ -104,10 +104,10 @@ const drawKey = (name: string, rows: ReturnType<KeyLabel['rows']>): SVGTemplateR
       }<text x="11" y=${baseline(0, MIN_FONT)}>${text}</text></g>`,
   )}</g>`;
 
-const corner = (size: Size, stage: Size, isRight: boolean, isTop: boolean): Spot => [
+const corner = (size: Size, area: Size, isRight: boolean, isTop: boolean): Spot => [
   {
     ...size,
-    x: isRight ? stage.width - size.width / 2 : size.width / 2,
-    y: isTop ? size.height / 2 + 2 : stage.height - size.height / 2 - 3,
+    x: isRight ? area.width - size.width / 2 : size.width / 2,
+    y: isTop ? size.height / 2 + 2 : area.height - size.height / 2 - 3,
   },
 ];

@@ -1,4 +1,4 @@
-// Gives each label of the stage a spot where it covers no server and no other label.
+// Gives each label of the view a spot where it covers no server and no other label.
 //
 // A label without a free spot displaces less important ones, which move or are left out. From the highest, the importances are:
 // `role`, also for the legend of the quorums, which is never left out; `name`, for a highlighted message's name that has no other
@@ -80,7 +80,7 @@ function collides(spot: Spot, other: Choice): boolean {
 }
 
 /**
- * Places the labels in their order. `controls` are buttons that lie over the stage. During playback, `before` is the placement
+ * Places the labels in their order. `controls` are buttons that lie over the view. During playback, `before` is the placement
  * of the last frame, and a label keeps its spot while that is free. Without it the result depends only on the labels.
  */
 export function placeLabels(
@@ -180,7 +180,7 @@ export function touches(lines: Geometry['walls'], { x, y, width, height }: Box, 
   return lines.length > 0 && [0, 1, 2, 3].some((i) => firstWall(lines, corner(i), corner(i + 1)) < 1);
 }
 
-/** Whether a box is on the stage and clear of the servers. */
+/** Whether a box is in the view and clear of the servers. */
 function isClearOnStage(
   box: Box,
   { server, isTight }: Label,

@@ -8,7 +8,7 @@ import { type Box, distanceTo, type Label, type Size, type Spot, touches } from 
 
 export type { Measure };
 
-/** The size of the smallest text on the stage. */
+/** The size of the smallest text in the view. */
 export const MIN_FONT = 11;
 
 /** Between islands, a term keeps this far from the middle of the gap, and is this much nearer to its server than to any other. */
@@ -23,8 +23,8 @@ export const sizeOf = (measure: Measure, text: string, font: number, isBold = fa
 /** The baseline of a line whose middle is at `y`. */
 export const baseline = (y: number, font: number): string => (y + 0.35 * font).toFixed(1);
 
-/** The box, moved sideways until it is on the stage. */
-export const onStage = (box: Box, { width }: Geometry): Box => ({
+/** The box, moved sideways until it is in the view. */
+export const insideView = (box: Box, { width }: Geometry): Box => ({
   ...box,
   x: Math.max(box.width / 2, Math.min(box.x, width - box.width / 2)),
 });
@@ -45,7 +45,7 @@ export function* around(
   const w = size.width / 2;
   const h = size.height / 2;
   const at = (dx: number, dy: number): Spot => [
-    onStage({ ...size, x: center.x + out * dx, y: center.y + first * dy }, geometry),
+    insideView({ ...size, x: center.x + out * dx, y: center.y + first * dy }, geometry),
   ];
   for (const d of distances) {
     for (const dy of [d + h, -d - h]) for (const dx of [0, w / 2, -w / 2]) yield at(dx, dy);
@@ -80,7 +80,7 @@ export function termSpots(
     const away = place.above ? 1 : -1;
     const [top] = geometry.places.values();
     yield [{ ...size, x: place.x + out * (reach + size.width / 2), y: place.y - (place === top ? 5 : 0) }];
-    yield [onStage({ ...size, x: place.x + out * 24, y: place.y + away * (reach + size.height / 2) }, geometry)];
+    yield [insideView({ ...size, x: place.x + out * 24, y: place.y + away * (reach + size.height / 2) }, geometry)];
     yield* around(place, [reach, reach + 10, reach + 22], size, away, geometry);
   }
   if (style.matchesPoster) return { spots: outsideTimer };
@@ -95,7 +95,7 @@ export function termSpots(
     for (const [box] of spots) yield isAllowed(box) ? [box] : null;
   }
   function* onTimer(): Generator<Spot> {
-    for (const [box] of corners(place, size, -1, geometry)) yield [onStage(box, geometry)];
+    for (const [box] of corners(place, size, -1, geometry)) yield [insideView(box, geometry)];
     yield* around(place, [0.6 * geometry.radius, geometry.radius], size, -1, geometry);
   }
   const isAtServer = geometry.islands ? isOnIsland : isNearest;

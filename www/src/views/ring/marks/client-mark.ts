@@ -9,12 +9,12 @@ import { abbreviatedClient } from '../labels/abbreviate.js';
 import type { DrawnLabel, LabelContext } from '../labels/drawn-label.js';
 import { wrap } from '../labels/labels.js';
 import { type Box, distanceTo, IMPORTANCE, type Label, type Size, type Spot, touches } from '../labels/placement.js';
-import { baseline, MIN_FONT, onStage } from '../labels/spots.js';
+import { baseline, insideView, MIN_FONT } from '../labels/spots.js';
 import { translate } from '../svg.js';
 
 /** The positions near a server are for a square of this size, from which a card grows. */
 const BOX_SIZE = 26;
-/** The space between that square and the edge of the stage. */
+/** The space between that square and the edge of the view. */
 const MARGIN = 4;
 const PADDING = 7;
 /** Distances from a server's timer ring to a client's center, in order of preference. */
@@ -79,7 +79,7 @@ function clientLabel(client: ClientFact, highlighted: boolean, context: LabelCon
     const halo = { width: box.width + 6, height: box.height + 6 };
     const text = (line: string, i: number) =>
       svg`<text class=${i === 0 ? 'kind' : nothing} y=${baseline((i - (lines.length - 1) / 2) * lineHeight(font), font)} font-size=${font}>${line}</text>`;
-    return svg`<g class="stage-client ${state}${highlighted ? ' highlighted' : ''}" data-client-mark=${operation.client} role="img" aria-label=${description}>
+    return svg`<g class="ring-client ${state}${highlighted ? ' highlighted' : ''}" data-client-mark=${operation.client} role="img" aria-label=${description}>
       ${highlighted ? svg`<g transform=${translate(box)}>${roundedRect(halo, 10, 'halo')}</g>` : nothing}
       <g class="bubble" transform=${translate(box)}>${roundedRect(box, 7)}${lines.map(text)}</g>
     </g>`;
@@ -173,7 +173,7 @@ function cardSpots(
     for (const { x, y } of clientPositions(geometry, own ? server : null)) {
       const inside = clamp(y + growth(y - at.y, height), height / 2, geometry.height - height / 2);
       for (const aside of [0, 24]) {
-        const box = onStage({ ...card, x: x + growth(x - at.x, width + 2 * aside), y: inside }, geometry);
+        const box = insideView({ ...card, x: x + growth(x - at.x, width + 2 * aside), y: inside }, geometry);
         yield isAtServer(box) ? [box] : null;
       }
     }

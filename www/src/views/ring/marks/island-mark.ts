@@ -2,10 +2,10 @@ import { type SVGTemplateResult, svg } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Island } from '../geometry/islands.js';
 import { distanceTo, type Placement } from '../labels/placement.js';
-import type { StageScene } from '../scene.js';
+import type { RingScene } from '../scene.js';
 
 /** The islands of a partition. During playback they are redrawn only when a stationary label changes. */
-export function drawIslands(scene: StageScene): SVGTemplateResult {
+export function drawIslands(scene: RingScene): SVGTemplateResult {
   const { islands = [] } = scene.context.geometry;
   const { placement } = scene.fixed ?? scene;
   return svg`${guard([placement], () => islands.map((island) => drawIsland(island, placement)))}`;

@@ -29,10 +29,10 @@ const TIP_GAP_PX = 4;
 const SIGN_GAP_PX = 14;
 /** A fault in only one direction has its sign nearer to the receiver. */
 const ONE_WAY_SIGN_AT = 0.66;
-/** On a stage that is narrower or has more servers than this, only a selected or highlighted link shows its latency and loss. */
+/** In a view that is narrower or has more servers than this, only a selected or highlighted link shows its latency and loss. */
 const TIGHT_WIDTH = 420;
 const TIGHT_SERVERS = 7;
-/** In a figure, which no reader need tap, up to this many directions show them on any stage. */
+/** In a figure, which no reader need tap, up to this many directions show them in any view. */
 const FEW_DIRECTIONS = 4;
 const FAULTS = ['cut', 'held', 'flapping', 'slow', 'lossy'] as const;
 

@@ -16,7 +16,7 @@ import type { ClientLabel } from './client-mark.js';
 /** The space between a moved card and a message. */
 const GAP = 2;
 
-interface Stage {
+interface Surroundings {
   clients: readonly ClientLabel[];
   flights: readonly Flight[];
   losses: readonly { at: Box }[];
@@ -26,7 +26,7 @@ interface Stage {
 /** A card stays where it is if no other place is free. Of the other labels, only the optional ones among `messageLabels` may move. */
 export function uncoverCards(
   placement: Placement,
-  { clients, flights, losses, context: { geometry } }: Stage,
+  { clients, flights, losses, context: { geometry } }: Surroundings,
   messageLabels: readonly Label[],
   controls: readonly Box[],
 ): Placement {

@@ -6,7 +6,7 @@ import type { DesignLabels } from '../../../analysis/ring-facts.js';
 import { STATUS } from '../../../engine/frame.js';
 import { type Highlight, hasMessage, notedIn, reveals } from '../../../scenario/presentation/highlight.js';
 import type { MessageFilter } from '../../shared/cluster/at-rest.js';
-import type { StageData } from '../../shared/cluster/facts.js';
+import type { RingData } from '../../shared/cluster/facts.js';
 import { type Geometry, lane, type Point, WIDE } from '../geometry/geometry.js';
 import { between, distance, firstWall } from '../geometry/walls.js';
 import type { DrawnLabel, LabelContext } from '../labels/drawn-label.js';
@@ -21,7 +21,7 @@ const MAX_DRAWN = 400;
 const MAX_NAMED = 2;
 /** The gaps between a highlighted message and its name, where the usual ones have no room. */
 const FAR_GAPS = [0, 10, 20, 30, 40, 50, 60, 75, 90, 105];
-/** The messages of a baseline design have no legend, so on a wide stage they show their names while there are at most this many. */
+/** The messages of a baseline design have no legend, so in a wide view they show their names while there are at most this many. */
 const MAX_NAMED_BASELINE = 4;
 /** More messages than this are not spread over their links. */
 const MAX_SPREAD = 60;
@@ -59,7 +59,7 @@ export interface Flight extends Box {
   routed: boolean;
 }
 
-export interface FlightsState extends Pick<StageData, 'emptyChunks'> {
+export interface FlightsState extends Pick<RingData, 'emptyChunks'> {
   frame: Frame;
   highlight: Highlight;
   /** A snapshot that can arrive is then named without a highlight. */

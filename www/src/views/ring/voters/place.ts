@@ -1,13 +1,13 @@
-// Where the voter table lies on the stage.
+// Where the voter table lies in the view.
 
 import { FOOTER, footerHeight, type Geometry } from '../geometry/geometry.js';
 import type { Box, Size } from '../labels/placement.js';
 
 /** The table leaves room for the buttons beside it. */
 const MAX_WIDTH = 440;
-/** The room for the button in a lower corner of the Sandbox's stage. */
+/** The room for the button in a lower corner of the Sandbox's view. */
 const BUTTON_WIDTH = 180;
-/** It is at least this much narrower than the stage. */
+/** It is at least this much narrower than the view. */
 export const TABLE_INSET = 2;
 
 /** The table keeps its size when the cluster is scaled down, so it has a `scale` of its own. `isRound` is for the Sandbox. */

@@ -29,7 +29,7 @@ export interface MachineState {
 export const NO_STATE: MachineState = { values: [], size: 0 };
 
 /** The state machines and the clients at one step. */
-export interface StageData {
+export interface RingData {
   /** By server id. */
   states: ReadonlyMap<number, MachineState>;
   /** The client with the latest request first. */
@@ -48,7 +48,7 @@ export function readData(
   violations: readonly ViolationView[],
   named: readonly string[],
   given?: GivenLogs,
-): StageData {
+): RingData {
   const operations = recentOperations(run);
   const keys = operations.map(({ key }) => key);
   const { labels } = displayOf(run);

@@ -1,7 +1,7 @@
 import type { Commit, Election } from '../../../analysis/ring-facts.js';
 import { ranges } from '../../ranges.js';
-/** Strings of the stage's menus and of the form for a link. */
-export const stageControls = {
+/** Strings of the ring's menus and of the form for a link. */
+export const ringControls = {
   /** Inspect's buttons have the same names. */
   menu: {
     crash: 'Crash',

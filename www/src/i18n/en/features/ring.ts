@@ -2,7 +2,7 @@ import type { Intervention } from '../../../analysis/cluster/disks.js';
 import type { Membership, WayState } from '../../../analysis/ring-facts.js';
 import { span } from '../../ranges.js';
 
-/** Strings of the stage. */
+/** Strings of the ring. */
 export const cluster = {
   lost: { chance: 'lost', cut: 'cut', crashed: 'down', dropped: 'dropped', full: 'queue full' },
   linkQuality: ({ latencyMs, lossPermille }: Pick<WayState, 'latencyMs' | 'lossPermille'>): string =>

@@ -1,7 +1,7 @@
-import type { cluster as english } from '../../en/features/stage.js';
+import type { cluster as english } from '../../en/features/ring.js';
 import { span } from '../../ranges.js';
 
-/** Strings of the stage. */
+/** Strings of the ring. */
 export const cluster: typeof english = {
   lost: { chance: '丢失', cut: '断开', crashed: '宕机', dropped: '丢弃', full: '队列已满' },
   linkQuality: ({ latencyMs, lossPermille }) =>

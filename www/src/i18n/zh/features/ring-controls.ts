@@ -1,7 +1,7 @@
-import type { stageControls as english } from '../../en/features/stage-controls.js';
+import type { ringControls as english } from '../../en/features/ring-controls.js';
 import { ranges } from '../../ranges.js';
 
-export const stageControls: typeof english = {
+export const ringControls: typeof english = {
   menu: {
     crash: '宕机',
     restart: '重启',
