@@ -1,24 +1,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { CoreStrings } from '../../i18n/index.js';
 import type { MainView } from '../../scenario/lessons/main-view.js';
-import { type FigureOptions, hasToolbar, viewsIn } from '../../scenario/presentation/figure.js';
+import { type FigureOptions, hasToolbar, type ViewName, viewsIn } from '../../scenario/presentation/figure.js';
 import type { FrameProps } from '../../shell/panel-layout.js';
-import type { PanelName } from '../../shell/registry.js';
 import { failureOf, isLoadFailure } from '../../store/failure.js';
 import type { UiState } from '../../store/ui-state.js';
 import { noticeContent } from '../../ui/notice.js';
 
-/** The panel that draws each view of a run. */
-export const VIEW_PANELS = {
-  rows: 'rows',
-  ring: 'ring',
-  logs: 'logs',
-  diagram: 'diagram',
-  sequence: 'sequence',
-  history: 'history',
-  metrics: 'metrics',
-  algorithm: 'algorithm',
-} as const satisfies Record<string, PanelName>;
+/** Each view of a run is drawn by the panel of its name. */
+export type RunView = Exclude<ViewName, 'caption'>;
 
 const SLOT_CLASSES: Record<string, string> = { rows: 'rows-view', ring: 'ring-slot', logs: 'log-view' };
 
@@ -89,7 +79,7 @@ export function viewClasses({ show }: FigureOptions): string {
 
 /** The views of one run. A figure that compares two runs has this twice. */
 export function runFrame(props: FrameProps, figure: FigureOptions): TemplateResult {
-  const view = (name: keyof typeof VIEW_PANELS) => viewFrame(name, props, figure);
+  const view = (name: RunView) => viewFrame(name, props, figure);
   return html`
     <div class="run-status" data-slot="status"></div>
     <div class="views ${viewClasses(figure)}">
@@ -101,13 +91,13 @@ export function runFrame(props: FrameProps, figure: FigureOptions): TemplateResu
 
 /** The markup of one view, or nothing if `show` does not list it. */
 export function viewFrame(
-  name: keyof typeof VIEW_PANELS,
+  name: RunView,
   { visible }: FrameProps,
   { show }: FigureOptions,
   isHidden = false,
 ): TemplateResult | typeof nothing {
   const drawing = html`<div class="drawing-slot" data-slot="drawing" ?hidden=${!visible.has('drawing')}></div>`;
   return viewsIn(show).includes(name)
-    ? html`<div class="view ${name === 'ring' || name === 'rows' ? '' : name}" data-view=${name} ?hidden=${isHidden}><div class=${SLOT_CLASSES[name] ?? nothing} data-slot=${VIEW_PANELS[name]} ?hidden=${isHidden}></div>${name === drawingHost(show) ? drawing : nothing}</div>`
+    ? html`<div class="view ${name === 'ring' || name === 'rows' ? '' : name}" data-view=${name} ?hidden=${isHidden}><div class=${SLOT_CLASSES[name] ?? nothing} data-slot=${name} ?hidden=${isHidden}></div>${name === drawingHost(show) ? drawing : nothing}</div>`
     : nothing;
 }

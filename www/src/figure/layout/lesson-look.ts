@@ -15,9 +15,9 @@ import { speedControl } from '../../ui/controls/speed-control.js';
 import type { PanelContext } from '../../ui/panel.js';
 import { dispatch } from '../../ui/view.js';
 import { type Arrangement, arrangeViews, minimumRoom, type Room } from './arrange-views.js';
-import { drawingHost, figureFrame, VIEW_PANELS, viewFrame } from './figure-frame.js';
+import { drawingHost, figureFrame, type RunView, viewFrame } from './figure-frame.js';
 
-type View = Exclude<keyof typeof VIEW_PANELS, 'rows' | 'sequence'>;
+type View = Exclude<RunView, 'rows' | 'sequence'>;
 
 interface Layout extends Pick<Arrangement, 'template'> {
   shown: View[];
@@ -107,7 +107,7 @@ export function lessonLook(base: PanelLayout, store: Store, figure: FigureOption
     frame: (props) => figureFrame(props, figure, t, runFrame),
     visible() {
       const { shown, hasDrawing } = layout.value;
-      const hidden: unknown[] = offered.flatMap((view) => (shown.includes(view) ? [] : VIEW_PANELS[view]));
+      const hidden: unknown[] = offered.filter((view) => !shown.includes(view));
       if (!hasDrawing || !shown.includes(host)) hidden.push('drawing');
       return base.visible().filter((name) => !hidden.includes(name));
     },

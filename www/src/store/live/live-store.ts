@@ -36,7 +36,7 @@ export class LiveStore {
   readonly onBranch = onBranch;
   readonly #store: Store;
   #automatic: AutomaticRequests | null = null;
-  #isOperatorHeld = false;
+  #isAutomaticHeld = false;
   #isOperating = false;
   #stopFollowingActions: (() => void) | undefined;
 
@@ -71,9 +71,9 @@ export class LiveStore {
   /** Makes the requests that the user has asked to be made while the run plays. */
   operate(): void {
     const store = this.#store;
-    const automatic = this.#operator;
+    const automatic = this.#automatic;
     const { cluster } = store;
-    if (!cluster || !operator || this.#isOperatorHeld) return;
+    if (!cluster || !operator || this.#isAutomaticHeld) return;
     this.#isOperating = true;
     store.attempt(() => automatic.act(cluster, store.state.traffic, this.goal));
     this.#isOperating = false;
@@ -89,11 +89,11 @@ export class LiveStore {
     const hasMoved = () => this.#store.run === run && run?.frame().header.step !== from;
     this.operate();
     if (hasMoved()) return true;
-    this.#isOperatorHeld = true;
+    this.#isAutomaticHeld = true;
     try {
       player?.step();
     } finally {
-      this.#isOperatorHeld = false;
+      this.#isAutomaticHeld = false;
     }
     return hasMoved();
   }
