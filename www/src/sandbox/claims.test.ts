@@ -16,7 +16,7 @@ import { record } from '../scenario/recorded/record.js';
 import { RecordedRun } from '../scenario/recorded/recorded-run.js';
 import { drawing as copies } from '../views/drawings/copies.js';
 import { drawing as disk } from '../views/drawings/disk.js';
-import { ANYWHERE, type Drawing, type Focus } from '../views/drawings/drawing.js';
+import { ANYWHERE, type DrawingKind, type Focus } from '../views/drawings/drawing.js';
 import { drawing as vote } from '../views/drawings/vote.js';
 import { messageFate, messageNotes, serverNotes } from './inspector/notes.js';
 import { findings, readScene, remedies, stops } from './why/stalls.js';
@@ -53,7 +53,7 @@ function recordingOf(run: Cluster, allEvents: boolean): Run {
   return recorded;
 }
 
-function card(drawing: Drawing, run: Run, focus: Focus, language: 'en' | 'zh' = 'en'): string {
+function card(drawing: DrawingKind, run: Run, focus: Focus, language: 'en' | 'zh' = 'en'): string {
   const facts = drawing.facts(run, { ...ANYWHERE, ...drawing.pointer?.(run, focus) });
   return drawing.view(facts, { t: WORDS[language], language }).text;
 }

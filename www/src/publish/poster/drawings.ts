@@ -7,7 +7,7 @@ import { drawing as append } from '../../views/drawings/append.js';
 import { type CopiesFacts, type Count, drawing as copies, copiesText } from '../../views/drawings/copies.js';
 import { drawing as cow } from '../../views/drawings/cow.js';
 import { drawing as disk } from '../../views/drawings/disk.js';
-import type { Drawing, ViewContext } from '../../views/drawings/drawing.js';
+import type { DrawingKind, ViewContext } from '../../views/drawings/drawing.js';
 import { drawing as indexes } from '../../views/drawings/indexes.js';
 import { drawing as lease } from '../../views/drawings/lease.js';
 import { drawing as overlap } from '../../views/drawings/overlap.js';
@@ -19,7 +19,7 @@ import { type Block, centred, chip, column, EMPTY, flow, framed, padded, paragra
 import { LIGHT, tintOf } from './colours.js';
 import { BOLD, type PosterMoment, QUIET } from './view.js';
 
-const DRAWINGS: Record<DrawingName, Drawing> = {
+const DRAWINGS: Record<DrawingName, DrawingKind> = {
   cow,
   disk,
   overlap,

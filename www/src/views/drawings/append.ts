@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import { can, type Run } from '../../engine/run.js';
-import type { Drawing, Pointer } from './drawing.js';
+import type { DrawingKind, Pointer } from './drawing.js';
 import { chip, entryAt, serverDot } from './parts.js';
 import { termAt } from './term-at.js';
 
@@ -54,7 +54,7 @@ const zh: typeof en = {
     term === null ? `${name} 没有条目 ${index}。` : `${name} 的条目 ${index} 属于任期 ${term}。`,
 };
 
-export const drawing: Drawing<AppendFacts> = {
+export const drawing: DrawingKind<AppendFacts> = {
   facts: appendFacts,
   view({ leader, follower, prevLogIndex: index, prevLogTerm, entries, followerTerm }, context) {
     const { t, language } = context;

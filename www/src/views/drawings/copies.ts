@@ -18,7 +18,7 @@ import { entryHistory, entryIn } from '../../analysis/logs/entry-history.js';
 import { type Holding, holding } from '../../analysis/logs/holding.js';
 import { can, type Run } from '../../engine/run.js';
 import styles from './copies.css?inline';
-import type { Drawing, Pointer, ViewContext } from './drawing.js';
+import type { DrawingKind, Pointer, ViewContext } from './drawing.js';
 import { entryAt, type Tone, verdict } from './parts.js';
 import { termAt } from './term-at.js';
 
@@ -260,7 +260,7 @@ export function copiesText(facts: CopiesFacts, { t, language }: ViewContext) {
   };
 }
 
-export const drawing: Drawing<CopiesFacts> = {
+export const drawing: DrawingKind<CopiesFacts> = {
   facts: copiesFacts,
   pointer(run, focus) {
     if (focus.kind === 'entry') return { server: focus.server, index: focus.index };

@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { can, type Run } from '../../engine/run.js';
 import styles from './cow.css?inline';
-import type { Drawing, Pointer } from './drawing.js';
+import type { DrawingKind, Pointer } from './drawing.js';
 import { chip, verdict } from './parts.js';
 
 /** `null`: that side does not have the key. */
@@ -77,7 +77,7 @@ const zh: typeof en = {
   blocked: '写完之前一直阻塞',
 };
 
-export const drawing: Drawing<CowFacts> = {
+export const drawing: DrawingKind<CowFacts> = {
   facts: cowFacts,
   styles,
   pointer(_, focus) {

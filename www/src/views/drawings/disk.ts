@@ -5,7 +5,7 @@ import { type Intervention, lastReset } from '../../analysis/cluster/disks.js';
 import { latestEvents } from '../../analysis/events/latest-events.js';
 import { can, type Run, type RunState } from '../../engine/run.js';
 import styles from './disk.css?inline';
-import { type Drawing, isRecent, type Pointer } from './drawing.js';
+import { type DrawingKind, isRecent, type Pointer } from './drawing.js';
 import { type Tone, verdict } from './parts.js';
 
 export interface Persistent {
@@ -146,7 +146,7 @@ function outcomeOf({ crash, disk, unsaved, reset }: DiskFacts, w: typeof en): [s
   return [crash ? w.survived : w.saved, 'ok'];
 }
 
-export const drawing: Drawing<DiskFacts> = {
+export const drawing: DrawingKind<DiskFacts> = {
   facts: diskFacts,
   styles,
   pointer(run, focus) {

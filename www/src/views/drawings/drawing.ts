@@ -25,7 +25,7 @@ export interface Drawn {
 }
 
 /** The reason for one kind of decision: its facts, which come from the run alone, and their view. */
-export interface Drawing<Facts = unknown> {
+export interface DrawingKind<Facts = unknown> {
   /** `null`: the current step has nothing to draw. */
   facts(run: Run, at: Pointer): Facts | null;
   /** What a selection points at, if this drawing explains it. */

@@ -3,7 +3,7 @@
 import { html } from 'lit';
 import { leaderOf } from '../../analysis/index.js';
 import { can, type Run } from '../../engine/run.js';
-import type { Drawing, Pointer } from './drawing.js';
+import type { DrawingKind, Pointer } from './drawing.js';
 
 export interface IndexFacts {
   leader: number;
@@ -37,7 +37,7 @@ const zh: typeof en = {
   match: '已确认',
 };
 
-export const drawing: Drawing<IndexFacts> = {
+export const drawing: DrawingKind<IndexFacts> = {
   facts: indexFacts,
 
   view({ leader, followers }, { t, language }) {

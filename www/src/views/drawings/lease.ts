@@ -3,7 +3,7 @@ import { appearance, type FrameServer, leaderOf } from '../../analysis/index.js'
 import { ROLE, STATUS } from '../../engine/frame.js';
 import { can, type Run } from '../../engine/run.js';
 import type { Pointer } from '../../scenario/presentation/highlight.js';
-import type { Drawing } from './drawing.js';
+import type { DrawingKind } from './drawing.js';
 import styles from './lease.css?inline';
 import { verdict } from './parts.js';
 
@@ -85,7 +85,7 @@ const zh: typeof en = {
   overlap: (server, term) => `租约仍有效，但 ${server} 已是任期 ${term} 的 Leader`,
 };
 
-export const drawing: Drawing<LeaseFacts> = {
+export const drawing: DrawingKind<LeaseFacts> = {
   facts: leaseFacts,
   styles,
   pointer: (run, focus) =>

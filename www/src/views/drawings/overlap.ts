@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import type { OperationView, QuorumsView } from '../../analysis/index.js';
 import { can, type Run } from '../../engine/run.js';
-import type { Drawing, Pointer } from './drawing.js';
+import type { DrawingKind, Pointer } from './drawing.js';
 import styles from './overlap.css?inline';
 import { serverDot, type Tone, verdict } from './parts.js';
 
@@ -135,7 +135,7 @@ const TONES: Record<Conclusion['type'], Tone> = {
   conflict: 'warn',
 };
 
-export const drawing: Drawing<OverlapFacts> = {
+export const drawing: DrawingKind<OverlapFacts> = {
   facts: overlapFacts,
   styles,
   pointer(run, focus) {

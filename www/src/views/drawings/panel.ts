@@ -6,7 +6,7 @@ import { errorText, loadModule } from '../../store/failure.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { adopt } from '../../ui/sheet.js';
 import { dispatch } from '../../ui/view.js';
-import { ANYWHERE, type Drawing, type Drawn, type Focus } from './drawing.js';
+import { ANYWHERE, type DrawingKind, type Drawn, type Focus } from './drawing.js';
 import css from './drawings.css?inline';
 import { fitDrawing } from './fit.js';
 import { DRAWINGS } from './registry.js';
@@ -27,7 +27,7 @@ export function mount(
   const { hasFullViews, hasInspector, shrinksDrawings } = store.surface;
   const context = { t, language: languageIn(t.tag), namesEntries: hasFullViews };
   /** `null`: it has not arrived. */
-  const drawings = new Map<DrawingName, Drawing | null>();
+  const drawings = new Map<DrawingName, DrawingKind | null>();
   const downloads: Promise<void>[] = [];
   /** The text of the drawing that was last fitted into its room. */
   let fitted = '';
@@ -50,7 +50,7 @@ export function mount(
     }
   }
 
-  function drawingOf(name: DrawingName): Drawing | null {
+  function drawingOf(name: DrawingName): DrawingKind | null {
     if (!drawings.has(name)) downloads.push(download(name));
     return drawings.get(name) ?? null;
   }

@@ -1,8 +1,8 @@
 import type { DrawingName } from '../../scenario/presentation/highlight.js';
-import type { Drawing } from './drawing.js';
+import type { DrawingKind } from './drawing.js';
 
 /** Each is downloaded when it is first needed. A selection gets the first one that has facts for it. */
-export const DRAWINGS: Record<DrawingName, () => Promise<{ drawing: Drawing }>> = {
+export const DRAWINGS: Record<DrawingName, () => Promise<{ drawing: DrawingKind }>> = {
   cow: () => import('./cow.js'),
   disk: () => import('./disk.js'),
   overlap: () => import('./overlap.js'),

@@ -2,7 +2,7 @@ import { html, nothing } from 'lit';
 import { type Appearance, appearance, leaderOf, type ServerDetails } from '../../analysis/index.js';
 import { can, type Run } from '../../engine/run.js';
 import type { Pointer } from '../../scenario/presentation/highlight.js';
-import type { Drawing } from './drawing.js';
+import type { DrawingKind } from './drawing.js';
 import { entryBox, serverDot, verdict } from './parts.js';
 import styles from './sessions.css?inline';
 
@@ -91,7 +91,7 @@ const zh: typeof en = {
 
 const commandOf = ({ client, serial }: Omit<Serial, 'index'>): string => `${client}#${serial}`;
 
-export const drawing: Drawing<SessionFacts> = {
+export const drawing: DrawingKind<SessionFacts> = {
   facts: sessionFacts,
   styles,
 

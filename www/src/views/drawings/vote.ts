@@ -6,7 +6,7 @@ import { type EventView, type MessageView, ROLE_NAMES } from '../../analysis/ind
 import { ROLE } from '../../engine/frame.js';
 import { can, type Run, type RunState } from '../../engine/run.js';
 import { voteLabels } from '../../narration/phrases/vote-labels.js';
-import { ANYWHERE, type Drawing, isRecent, type Pointer, type ViewContext } from './drawing.js';
+import { ANYWHERE, type DrawingKind, isRecent, type Pointer, type ViewContext } from './drawing.js';
 import { entryAt, entryBox, serverDot, type Tone, verdict } from './parts.js';
 import styles from './vote.css?inline';
 
@@ -155,7 +155,7 @@ export function voteText(facts: VoteFacts, { t, language }: ViewContext) {
   return { w, outcome, tone, comparison, note: isCompared && decidedBy === 'index' ? w.sameTerm : '' };
 }
 
-export const drawing: Drawing<VoteFacts> = {
+export const drawing: DrawingKind<VoteFacts> = {
   facts: voteFacts,
   pointer(run, focus) {
     const ofMessage = ({ kind, from, to }: Pick<MessageView, 'kind' | 'from' | 'to'>) => {

@@ -2,7 +2,7 @@ import { html, nothing } from 'lit';
 import { type Appearance, appearance, type OperationView } from '../../analysis/index.js';
 import { can, type Run } from '../../engine/run.js';
 import type { Pointer } from '../../scenario/presentation/highlight.js';
-import type { Drawing } from './drawing.js';
+import type { DrawingKind } from './drawing.js';
 import { chip, serverDot, verdict } from './parts.js';
 import styles from './zxid.css?inline';
 
@@ -67,7 +67,7 @@ const zh: typeof en = {
 
 const TONES = { waits: 'warn', answered: 'ok', unchecked: 'bad' } as const;
 
-export const drawing: Drawing<ZxidFacts> = {
+export const drawing: DrawingKind<ZxidFacts> = {
   facts: zxidFacts,
   styles,
 

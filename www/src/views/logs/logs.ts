@@ -37,10 +37,10 @@ export interface Layout {
   /** Takes note of what is in the window. Returns whether `place` must be asked again. */
   measure?(state: LogState): boolean;
   /** `state` has the window's entries, and `read` gives any others. */
-  draw(view: LogsView, state: LogState, read: (span: Span) => LogState): Drawing;
+  draw(view: LogsView, state: LogState, read: (span: Span) => LogState): LogsContent;
 }
 
-export interface Drawing {
+export interface LogsContent {
   grid: Grid;
   /** How far the scrollbar moves for each index. */
   columnPx: number;
@@ -84,7 +84,7 @@ export class LogsView extends View {
   readonly #onMove: () => void;
   readonly #resize: ResizeObserver;
   #size = { width: 0, height: 0 };
-  #drawing: Drawing | undefined;
+  #drawing: LogsContent | undefined;
   #remark = '';
 
   /** `onMove` asks for `show`, since another part is to be seen. */

@@ -9,7 +9,7 @@ import type { PanelContext } from '../../../ui/panel.js';
 import { adopt } from '../../../ui/sheet.js';
 import type { LogHistory } from '../../shared/logs/log-history.js';
 import { contains, type Extent, lastOf, type Span } from '../axis.js';
-import type { Drawing, Layout, LogsView } from '../logs.js';
+import type { Layout, LogsContent, LogsView } from '../logs.js';
 import css from './even.css?inline';
 import { drawMentions } from './mention-line.js';
 import { mentionsBeside, namedEntries, unsettledEntries } from './mentions.js';
@@ -84,7 +84,7 @@ export class EvenLogs implements Layout {
     return this.#sizer.measure(state, this.#measure);
   }
 
-  draw(view: LogsView, state: LogState, readLogs: (span: Span) => LogState): Drawing {
+  draw(view: LogsView, state: LogState, readLogs: (span: Span) => LogState): LogsContent {
     const { t, store } = this.#context;
     const [run, history] = [this.#run, this.#history];
     const grid = view.gridOf(state);
