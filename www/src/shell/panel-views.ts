@@ -36,6 +36,7 @@ export class PanelViews {
   readonly #visible = computed(
     () => new Set(this.look.visible().flatMap((name) => (name && this.isServed(name) ? name : []))),
   );
+  readonly #hasRing = computed(() => this.#visible.value.has('ring'));
   #isDisposed = false;
 
   /** `parent` is the shadow root, or an element in it. */
@@ -135,7 +136,7 @@ export class PanelViews {
     try {
       const root = this.slot(name);
       const id = `${this.#id}-${name}`;
-      const mounted = look.mount(name, { root, id, store, invalidate });
+      const mounted = look.mount(name, { root, id, store, invalidate, hasRing: this.#hasRing });
       panel = mounted instanceof Promise ? await loadModule(mounted) : mounted;
     } catch (error) {
       this.#loading.delete(name);

@@ -44,13 +44,13 @@ class LogsPanel implements RunPanel {
   }
 
   readonly update = (run: Run): void => {
-    const { store, root, t } = this.#context;
+    const { store, root, t, hasRing } = this.#context;
     const { surface } = store;
     const { selection, highlight, lessonPage } = store.state;
     const { header, servers } = run.frame();
     const compact = surface.logs === 'lesson';
     const hasKeys = compact && surface.hasLegend;
-    const hasNotes = compact && !root.closest('.figure')?.querySelector('[data-view="ring"]:not([hidden])');
+    const hasNotes = compact && !hasRing.value;
     const requests = hasKeys && hasNotes ? requestLines(run, highlight, store.summary.violations, t) : [];
     const look = { highlight, compact, hasNotes, hasKeys, requests, names: serverNames(header.servers, t) };
     const isAsking = lessonPage === 'question';

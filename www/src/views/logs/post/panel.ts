@@ -135,7 +135,7 @@ class PostLogs implements RunPanel {
     const { measure, ...size } = this.#size as NonNullable<ReturnType<typeof sizeOf>>;
     const drawn = store.moves?.changesMembership ? frame.servers : drawnServers(frame, readMembership(run));
     const rows = Math.max(logs.rows, drawn.length);
-    const showsRoles = !root.closest('.figure')?.querySelector('[data-view="ring"]:not([hidden])');
+    const showsRoles = !this.#context.hasRing.value;
     const inputs = [logs, this.#size, rows, showsRoles];
     if (!this.#planned || !isSame(inputs, this.#planned.inputs))
       this.#planned = { inputs, layout: layOutLogs(logs, { ...size, rows, showsRoles }, measure) };
