@@ -187,7 +187,7 @@ export class RaftContrast extends Base {
   }
 
   #highlight(): void {
-    this.#controller.playground?.highlight('attribute', this.getAttribute('highlight'));
+    this.#controller.playground?.highlights.setText('attribute', this.getAttribute('highlight'));
   }
 
   /** It also starts again after a download that failed. */

@@ -94,7 +94,7 @@ class ChallengeShell {
     // Another challenge may have other views.
     this.playground.remount();
     session.begin();
-    this.playground.highlight('prose', highlightOf(session));
+    this.playground.highlights.setText('prose', highlightOf(session));
     this.playground.refresh();
     if (session.state.link && linkedMoves(session.name)) scrollWithinDocument(this.#root.host);
   }
