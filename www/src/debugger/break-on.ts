@@ -1,7 +1,7 @@
 import type { BreakWhen } from '../analysis/events/breakpoints.js';
 import { refuse } from '../engine/arguments.js';
 import { type Cluster, type Condition, type EventView, RaftError } from '../engine.js';
-import type { Breakpoints } from '../store/breakpoints.js';
+import type { Breakpoints } from '../store/breakpoints/breakpoints.js';
 import { atStep } from './history.js';
 import { ClusterState, RaftEvent } from './values.js';
 

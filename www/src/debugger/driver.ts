@@ -9,7 +9,7 @@ import type { Action, ActOutcome, Cluster } from '../engine.js';
 import { withPanelWords } from '../i18n/index.js';
 import { nextChange } from '../moves/next-change/changes.js';
 import { stageMove } from '../moves/staging/staging.js';
-import type { Breakpoints } from '../store/breakpoints.js';
+import type { Breakpoints } from '../store/breakpoints/breakpoints.js';
 import { stepToChange } from '../store/live/next-change.js';
 import type { Store } from '../store/store.js';
 import { warnIfFailed } from './advice.js';

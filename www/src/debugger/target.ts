@@ -1,5 +1,5 @@
 import type { Cluster } from '../engine.js';
-import { Breakpoints } from '../store/breakpoints.js';
+import { Breakpoints } from '../store/breakpoints/breakpoints.js';
 import { whileAlive } from '../store/failure.js';
 
 /** All that the console API knows of an element. */

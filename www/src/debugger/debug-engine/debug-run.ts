@@ -1,6 +1,6 @@
 // `raft.debugRun`, and the switch of the Algorithm panel.
 
-import type { Breakpoints, RepeatStep } from '../../store/breakpoints.js';
+import type { Breakpoints, RepeatStep } from '../../store/breakpoints/breakpoints.js';
 import { errorText } from '../../store/failure.js';
 import type { Store } from '../../store/store.js';
 import { isFirefox } from '../probe.js';

@@ -2,7 +2,7 @@
 // first. Its recorded steps are then executed again, and each is repeated in the debug engine.
 
 import type { Cluster } from '../../engine.js';
-import type { Breakpoints, RepeatStep, RunMove } from '../../store/breakpoints.js';
+import type { Breakpoints, RepeatStep, RunMove } from '../../store/breakpoints/breakpoints.js';
 import { moveTo, positionOf } from '../../store/playback/pacing.js';
 import { pacedRun } from '../../store/playback/story.js';
 

@@ -3,7 +3,7 @@
 import { expect, test, vi } from 'vitest';
 import { Random } from '../../../../course/challenges/exercises/random.js';
 import { Cluster, RaftError } from '../../engine.js';
-import { Breakpoints } from '../../store/breakpoints.js';
+import { Breakpoints } from '../../store/breakpoints/breakpoints.js';
 import { Shadow } from './shadow.js';
 
 /** Repeats each step of the cluster, and collects the hashes of both engines. */

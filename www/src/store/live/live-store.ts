@@ -6,7 +6,7 @@ import { can, type Run } from '../../engine/run.js';
 import type { Cluster } from '../../engine.js';
 import { type Strings, withAllWords } from '../../i18n/index.js';
 import type { AuthorMark } from '../author-marks.js';
-import { Breakpoints } from '../breakpoints.js';
+import { Breakpoints } from '../breakpoints/breakpoints.js';
 import { COMMANDS } from '../commands/handlers.js';
 import { withoutIgnoredCandidates } from '../queries/ignored-candidates.js';
 import { memberTermStarts } from '../queries/member-terms.js';

@@ -1,5 +1,5 @@
 import { can, type Run } from '../../engine/run.js';
-import type { Breakpoints } from '../breakpoints.js';
+import type { Breakpoints } from '../breakpoints/breakpoints.js';
 import type { Playable } from '../playback/player.js';
 
 /** The events after which another server, or none, may be the leader. */

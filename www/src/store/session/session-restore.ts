@@ -4,7 +4,7 @@ import { can } from '../../engine/run.js';
 import { Cluster } from '../../engine.js';
 import { readDisplay, withDisplay } from '../../scenario/presentation/display.js';
 import type { AuthorMark } from '../author-marks.js';
-import { MAX_BREAKPOINTS } from '../breakpoints.js';
+import { MAX_BREAKPOINTS } from '../breakpoints/list.js';
 import { isLoadFailure } from '../failure.js';
 import type { StoredGoal } from '../live/stored-goals.js';
 import { Arrival } from '../runs/arrival.js';

@@ -2,9 +2,10 @@
 // @module-tag basic
 
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { BreakWhen } from '../analysis/events/breakpoints.js';
-import { Cluster, type EventView, RaftError } from '../engine.js';
-import { Breakpoints, MAX_BREAKPOINTS } from './breakpoints.js';
+import type { BreakWhen } from '../../analysis/events/breakpoints.js';
+import { Cluster, type EventView, RaftError } from '../../engine.js';
+import { Breakpoints } from './breakpoints.js';
+import { MAX_BREAKPOINTS } from './list.js';
 
 let cluster: Cluster;
 let breakpoints: Breakpoints;
