@@ -2,7 +2,7 @@
 
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { showsRows } from '../../src/scenario/presentation/figure.js';
-import type { FigureViews } from '../../src/shell/figure-export.js';
+import type { FigureViews } from '../../src/shell/export/capture.js';
 
 const PHONE = '360px';
 

@@ -5,7 +5,7 @@ import { checkViews, type FigureOptions } from '../../scenario/presentation/figu
 import type { Position } from '../../scenario/presentation/story.js';
 import { checkMarkup } from '../../shell/check-markup.js';
 import { followSurface } from '../../shell/choose-surface.js';
-import type { FigureViews } from '../../shell/figure-export.js';
+import type { FigureViews } from '../../shell/export/capture.js';
 import { isAnnounced } from '../../shell/figure-speech.js';
 import { whenInView } from '../../shell/in-view.js';
 import { stopHandledKey } from '../../shell/keyboard.js';
@@ -198,7 +198,7 @@ export class MountedApp {
 
   /** The figure as an SVG document. */
   async poster(): Promise<string> {
-    const { renderPoster } = await loadModule(import('../../shell/figure-export.js'));
+    const { renderPoster } = await loadModule(import('../../shell/export/poster.js'));
     return renderPoster(this.views);
   }
 
