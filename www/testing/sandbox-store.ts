@@ -34,7 +34,7 @@ export const stepOf = (store: Store): number => runOf(store).frame().header.step
 export function play(store: Store, ms = 1_000): { voters: number[]; learners: number[] } {
   for (let passed = 0; passed < ms; passed += FRAME_MS) {
     runOf(store).advance(FRAME_MS);
-    store.liveStore.operate();
+    store.liveStore.makeDueRequests();
   }
   const { servers } = runOf(store).frame();
   const those = (flag: number) => servers.filter(({ member }) => member & flag).map(({ id }) => id);

@@ -1,3 +1,5 @@
+// The second run of a figure with `compare`. It has a store and views of its own, and follows the first run.
+
 import { secondRunLook } from '../../figure/layout/figure-look.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import { secondRunOf } from '../../shell/choose-surface.js';

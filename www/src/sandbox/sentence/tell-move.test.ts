@@ -23,7 +23,7 @@ function sentenceOf(store: Store, t: Strings = en): string {
 /** Takes one step, or makes one request that is due, as playback does. */
 function stepOnce(store: Store): void {
   const from = stepOf(store);
-  store.liveStore.operate();
+  store.liveStore.makeDueRequests();
   if (stepOf(store) === from) runOf(store).step();
 }
 

@@ -41,7 +41,7 @@ export const COMMANDS: { [K in Exclude<keyof Commands, PanelCommand>]: Handler<C
   traffic: onCluster(({ store, run }, traffic) => {
     store.set({ traffic });
     if (!traffic) return;
-    // The operator makes its requests only at the end of a branch. So at an earlier step this forks, like any other action.
+    // The automatic requests are made only at the end of a branch. So at an earlier step this forks, like any other action.
     const { step, headStep } = run.frame().header;
     if (step < headStep) run.fork();
     store.play();
@@ -146,7 +146,7 @@ function askFor({ store, run, player }: Context, goal: MembershipGoal | null): v
   if (player.isFastForwarding) player.pause();
   store.state.undo.act(run, () => run.act(goalNote(goal)));
   // The other requests follow as the run is stepped or played.
-  store.liveStore.operate();
+  store.liveStore.makeDueRequests();
 }
 
 function addServer(context: Context): void {

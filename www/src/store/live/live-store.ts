@@ -37,7 +37,7 @@ export class LiveStore {
   readonly #store: Store;
   #automatic: AutomaticRequests | null = null;
   #isAutomaticHeld = false;
-  #isOperating = false;
+  #isRequesting = false;
   #stopFollowingActions: (() => void) | undefined;
 
   constructor(store: Store, loading: Loading, loader: Loader) {
@@ -54,10 +54,10 @@ export class LiveStore {
     this.#stopFollowingActions = can(run, 'cluster') ? this.#followActions(run) : undefined;
   }
 
-  /** Puts the actions that a script makes directly on the undo stack. Those of the operator are not the user's. */
+  /** Puts the actions that a script makes directly on the undo stack. The automatic requests are not the user's. */
   #followActions(cluster: Cluster): () => void {
     return cluster.onAction((_, { branch, forked }) => {
-      if (this.#isOperating || this.#store.run !== cluster) return;
+      if (this.#isRequesting || this.#store.run !== cluster) return;
       this.#store.state.undo.add({ branch, step: cluster.frame().header.step - 1, opensBranch: forked });
     });
   }
@@ -69,25 +69,25 @@ export class LiveStore {
   }
 
   /** Makes the requests that the user has asked to be made while the run plays. */
-  operate(): void {
+  makeDueRequests(): void {
     const store = this.#store;
     const automatic = this.#automatic;
     const { cluster } = store;
-    if (!cluster || !operator || this.#isAutomaticHeld) return;
-    this.#isOperating = true;
+    if (!cluster || !automatic || this.#isAutomaticHeld) return;
+    this.#isRequesting = true;
     store.attempt(() => automatic.act(cluster, store.state.traffic, this.goal));
-    this.#isOperating = false;
+    this.#isRequesting = false;
   }
 
   /**
    * Makes a request that is due, or else executes the next step. It never does both, so that the user sees each. Returns
    * whether the same run is shown at a later step.
    */
-  stepOrOperate(): boolean {
+  stepOrRequest(): boolean {
     const { run, player } = this.#store;
     const from = run?.frame().header.step;
     const hasMoved = () => this.#store.run === run && run?.frame().header.step !== from;
-    this.operate();
+    this.makeDueRequests();
     if (hasMoved()) return true;
     this.#isAutomaticHeld = true;
     try {

@@ -21,7 +21,7 @@ export function stepOnce(context: Context<Run>, direction: 1 | -1): void {
   const skips = isInSandbox(store);
   if (direction < 0) player.stepBack(skips ? distanceBack(context) : 1);
   else if (skips) skipForward(context);
-  else store.liveStore.stepOrOperate();
+  else store.liveStore.stepOrRequest();
 }
 
 function distanceBack(context: Context<Run>): number {
@@ -43,7 +43,7 @@ export function stepForward({ store, run }: Context<Run>): boolean {
     liveStore.say((t) => t.toolbar.nothingDue);
     return false;
   }
-  return liveStore.stepOrOperate() && !liveStore.breakpoints.isInterrupted;
+  return liveStore.stepOrRequest() && !liveStore.breakpoints.isInterrupted;
 }
 
 /** Whether a step shows something, begins a caption, or has hit a breakpoint. A violation is a visible event. */

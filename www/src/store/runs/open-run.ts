@@ -56,7 +56,7 @@ export class OpenRun {
   }
 
   #onSteps(): void {
-    this.#store.loader.liveStore?.operate();
+    this.#store.loader.liveStore?.makeDueRequests();
     this.#store.changed();
   }
 

@@ -116,7 +116,7 @@ class PostLogs implements RunPanel {
 
   /** The layout of the author's story. */
   #layOut(run: Run, context: StepContext): LogsLayout {
-    const { store, root } = this.#context;
+    const { store, hasRing } = this.#context;
     const frame = run.frame();
     const known = store.playback?.known;
     // A run that plays plainly, or on a new branch, may not have the story's steps.
@@ -135,7 +135,7 @@ class PostLogs implements RunPanel {
     const { measure, ...size } = this.#size as NonNullable<ReturnType<typeof sizeOf>>;
     const drawn = store.moves?.changesMembership ? frame.servers : drawnServers(frame, readMembership(run));
     const rows = Math.max(logs.rows, drawn.length);
-    const showsRoles = !this.#context.hasRing.value;
+    const showsRoles = !hasRing.value;
     const inputs = [logs, this.#size, rows, showsRoles];
     if (!this.#planned || !isSame(inputs, this.#planned.inputs))
       this.#planned = { inputs, layout: layOutLogs(logs, { ...size, rows, showsRoles }, measure) };
