@@ -79,16 +79,27 @@ export interface WayState {
 /** A server's place in the configuration, unless it is an ordinary voter. The first three are the halves of a joint one. */
 export type Membership = 'old' | 'new' | 'both' | 'learner' | 'outsider';
 
-/** A client with its latest operation. */
-export interface ClientFact {
-  operation: OperationView;
+/** A membership change that a server has refused. It leaves no entry, so the views show it among the clients' requests. */
+export interface RefusedChange {
+  kind: 'refusedChange';
+  /** The word for the operator. */
+  client: string;
+  calledMs: number;
+  returnedMs: number;
+  outcome: 'fail';
+  /** The words for the change, and for why it was refused. */
+  request: string;
+  answer: string;
+}
+
+/** A client with its latest operation, or the operator with a refused change. */
+export interface ClientFact<Operation = OperationView | RefusedChange> {
+  operation: Operation;
   /** The server that got the request. */
   server: number | null;
   stale: boolean;
   /** The server has crashed since it answered. A post then draws no line to it. */
   serverCrashed?: boolean;
-  /** The words for an operator's refused membership change. `operation` then has only the times and the outcome. */
-  refused?: { request: string; answer: string };
 }
 
 /** A message that did not arrive. */

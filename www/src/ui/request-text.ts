@@ -1,6 +1,5 @@
 // Keys, values, requests and answers, as the views write them.
 
-import type { OperationView } from '../analysis/index.js';
 import type { ClientFact } from '../analysis/ring-facts.js';
 import type { CoreStrings } from '../i18n/index.js';
 import { MAX_LENGTH, shorten } from '../util/shorten.js';
@@ -15,7 +14,8 @@ export const entryText = (key: string, value: string | null, isLabel = false, le
   isLabel ? shorten(key, length) : `${shorten(key, length)} = ${valueText(value, length)}`;
 
 /** A request as the client's form spells it. */
-export function requestText(operation: OperationView, isLabel = false, length = MAX_LENGTH): string {
+export function requestText(operation: ClientFact['operation'], isLabel = false, length = MAX_LENGTH): string {
+  if (operation.kind === 'refusedChange') return operation.request;
   const key = shorten(operation.key, length);
   const value = valueText(operation.value, length);
   switch (operation.kind) {
@@ -31,8 +31,8 @@ export function requestText(operation: OperationView, isLabel = false, length = 
 }
 
 /** The outcome of a request. `read` is the text for the value that a read has returned. */
-export function outcomeText({ operation, stale, refused }: ClientFact, read: string, t: CoreStrings): string {
-  if (refused) return refused.answer;
+export function outcomeText({ operation, stale }: ClientFact, read: string, t: CoreStrings): string {
+  if (operation.kind === 'refusedChange') return operation.answer;
   const { kind, outcome, matched } = operation;
   const words = t.cluster.answer;
   if (outcome === null) return '?';
@@ -41,5 +41,9 @@ export function outcomeText({ operation, stale, refused }: ClientFact, read: str
   return matched === false ? words.mismatch : words.ok;
 }
 
+/** The value that a request has written or read. */
+export const requestValue = ({ operation }: ClientFact): string | null =>
+  operation.kind === 'refusedChange' ? null : operation.value;
+
 export const answerText = (client: ClientFact, t: CoreStrings, length: number): string =>
-  `→ ${outcomeText(client, valueText(client.operation.value, length), t)}`;
+  `→ ${outcomeText(client, valueText(requestValue(client), length), t)}`;

@@ -22,8 +22,8 @@ export function latestRequests(
   operations: readonly OperationView[],
   violations: readonly ViolationView[],
   named: readonly string[],
-): ClientFact[] {
-  const clients = new Map<string, ClientFact>();
+): ClientFact<OperationView>[] {
+  const clients = new Map<string, ClientFact<OperationView>>();
   const latest = [...new Set(operations.map(({ client }) => client).reverse())];
   const shown = latest.toSorted((a, b) => Number(named.includes(b)) - Number(named.includes(a))).slice(0, MAX_CLIENTS);
   for (const operation of operations.toReversed()) {

@@ -273,7 +273,7 @@ function collectNotes(server: FrameServer, state: SceneState): ServerNotes {
     isOld: !design && !state.isAsking && isOldLeader(server, frame, state.membership.servers[id - 1]?.peers),
     stale: clients.some(
       ({ stale, operation: read }) =>
-        stale && read.server === id && read.key === first?.key && read.value === first.value,
+        stale && read.kind === 'get' && read.server === id && read.key === first?.key && read.value === first.value,
     ),
     written: written.get(id) ?? 0,
     receiving: server.status === STATUS.crashed ? null : snapshotProgress(frame, id),

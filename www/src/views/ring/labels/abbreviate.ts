@@ -14,7 +14,9 @@ const PIECE = 3;
 export function abbreviator({ states, clients }: Pick<RingData, 'states' | 'clients'>): Abbreviate {
   const texts = new Set([
     ...[...states.values()].flatMap(({ values }) => values.flatMap(({ key, value }) => [key, value])),
-    ...clients.flatMap(({ operation: { key, value, expected } }) => [key, value ?? '', expected ?? '']),
+    ...clients.flatMap(({ operation }) =>
+      operation.kind === 'refusedChange' ? [] : [operation.key, operation.value ?? '', operation.expected ?? ''],
+    ),
   ]);
   return (text, length) => {
     const short = shorten(text, length);
@@ -33,6 +35,7 @@ export function abbreviator({ states, clients }: Pick<RingData, 'states' | 'clie
 
 /** A client whose request has its key and values abbreviated. */
 export function abbreviatedClient(client: ClientFact, abbreviate: Abbreviate, length: number): ClientFact {
+  if (client.operation.kind === 'refusedChange') return client;
   const { key, value, expected } = client.operation;
   const cut = (text: string) => abbreviate(text, length);
   const texts = { key: cut(key), value: value && cut(value), expected: expected && cut(expected) };

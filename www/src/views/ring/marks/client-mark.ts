@@ -93,7 +93,7 @@ function clientLabel(client: ClientFact, highlighted: boolean, context: LabelCon
     prefers: context.isOutsideRing,
     ...cardSpots(
       server,
-      client.refused ? name : cardName(name, t.figure.client),
+      operation.kind === 'refusedChange' ? name : cardName(name, t.figure.client),
       texts,
       clientTexts(client, MAX_LENGTH, context),
       font,
@@ -116,11 +116,12 @@ export function clientTexts(
   length: number,
   { t, abbreviate }: Pick<LabelContext, 't' | 'abbreviate'>,
 ): ClientTexts {
-  const { key, value, outcome } = client.operation;
+  const { operation } = client;
   const short = abbreviatedClient(client, abbreviate, length);
+  const isLabel = operation.kind !== 'refusedChange' && t.isLabel(operation.key, operation.value);
   return [
-    client.refused?.request ?? requestText(short.operation, t.isLabel(key, value), Infinity),
-    outcome ? answerText(short, t, Infinity) : `→ ${t.figure.waiting}`,
+    requestText(short.operation, isLabel, Infinity),
+    operation.outcome ? answerText(short, t, Infinity) : `→ ${t.figure.waiting}`,
   ];
 }
 

@@ -3,7 +3,7 @@
 import type { ClientFact } from '../../../analysis/ring-facts.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import { hasClient } from '../../../scenario/presentation/highlight.js';
-import { outcomeText, requestText, valueText } from '../../../ui/request-text.js';
+import { outcomeText, requestText, requestValue, valueText } from '../../../ui/request-text.js';
 import { unique } from '../lists.js';
 import type { Content } from './content.js';
 import type { Facts, ServerFacts } from './facts.js';
@@ -44,29 +44,31 @@ export function requestsAt({ clients, highlight }: Facts, previous: Facts | unde
 export const hasStaleValue = ({ id, state }: ServerFacts, key: string, { clients }: Facts): boolean =>
   clients.some(
     ({ stale, server, operation }) =>
-      stale && server === id && operation.key === key && operation.value === state.get(key),
+      stale && server === id && operation.kind === 'get' && operation.key === key && operation.value === state.get(key),
   );
+
+const idOf = (operation: ClientFact['operation']): number | string =>
+  operation.kind === 'refusedChange' ? operation.request : operation.id;
 
 /** A reader's move can give a new request the id of one in the story, so the times must be equal too. */
 const isUnchanged = ({ operation: a }: ClientFact, { operation: b }: ClientFact): boolean =>
-  a.id === b.id && a.calledMs === b.calledMs && a.returnedMs === b.returnedMs && a.outcome === b.outcome;
+  idOf(a) === idOf(b) && a.calledMs === b.calledMs && a.returnedMs === b.returnedMs && a.outcome === b.outcome;
 
 /** Whether a write to the same key began after a read had returned. */
 function supersedes({ operation: write }: ClientFact, { operation: read, stale }: ClientFact): boolean {
-  const isLater = write.id > read.id && write.calledMs >= (read.returnedMs ?? Infinity);
-  return read.kind === 'get' && !stale && write.kind !== 'get' && write.key === read.key && isLater;
+  if (read.kind !== 'get' || stale || write.kind === 'get' || write.kind === 'refusedChange') return false;
+  return write.key === read.key && write.id > read.id && write.calledMs >= (read.returnedMs ?? Infinity);
 }
 
 /** Its entry already shows where it went. */
 const isDoneWrite = ({ operation: { kind, outcome } }: ClientFact): boolean => kind !== 'get' && outcome === 'ok';
 
-export const requestOf = ({ operation, refused }: ClientFact, t: CoreStrings): string =>
-  refused?.request ??
-  (operation.kind === 'put' && t.isLabel(operation.key, operation.value)
+export const requestOf = ({ operation }: ClientFact, t: CoreStrings): string =>
+  operation.kind === 'put' && t.isLabel(operation.key, operation.value)
     ? `append ${operation.key}`
-    : requestText(operation, false, Infinity));
+    : requestText(operation, false, Infinity);
 
-export const wholeValueOf = ({ operation }: ClientFact): string => valueText(operation.value, Infinity);
+export const wholeValueOf = (client: ClientFact): string => valueText(requestValue(client), Infinity);
 
 /** `value` stands for the value that a read has returned. */
 export const answerOf = (client: ClientFact, t: CoreStrings, value = wholeValueOf(client)): string =>

@@ -115,8 +115,9 @@ function paintAnswer(canvas: Canvas, { plan, facts, requests }: StepLayout, clie
   canvas.text(answer, answerX + px / 2, y, { fill, anchor: 'middle' });
 }
 
-function colourOf({ stale, operation: { outcome, matched } }: ClientFact): Colour {
-  if (stale || outcome === 'fail') return 'danger';
+function colourOf({ stale, operation }: ClientFact): Colour {
+  if (stale || operation.outcome === 'fail') return 'danger';
+  const { outcome, matched } = operation;
   if (outcome === 'unknown') return 'precandidate';
   return outcome && matched !== false ? 'leader' : 'muted';
 }

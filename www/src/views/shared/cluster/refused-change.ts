@@ -1,7 +1,7 @@
-// A refused membership change leaves no entry, so the views show it like a client's request.
+// Finds the operator's refused membership change in a run.
 
-import type { Action, Marker, OperationView } from '../../../analysis/index.js';
-import type { ClientFact } from '../../../analysis/ring-facts.js';
+import type { Action, Marker } from '../../../analysis/index.js';
+import type { ClientFact, RefusedChange } from '../../../analysis/ring-facts.js';
 import type { RunState } from '../../../engine/run.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 
@@ -25,24 +25,17 @@ export function withRefusedChange(
   const until = Math.min(events, id + EVENTS_TO_REFUSAL);
   const refusal = state.lastEvents({ since: id, until, kinds: ['refused'], limit: EVENTS_TO_REFUSAL }).at(-1);
   if (refusal?.kind !== 'refused' || refusal.step !== step) return [...clients];
-  const operation: OperationView = {
-    // No operation of a client has a negative id.
-    id: -id,
+  const operation: RefusedChange = {
+    kind: 'refusedChange',
     client: t.cluster.operator,
-    kind: 'put',
-    key: '',
-    mode: null,
-    value: null,
-    expected: null,
-    matched: null,
     calledMs: timeMs,
     returnedMs: timeMs,
     outcome: 'fail',
-    server: refusal.server,
+    request: textOf(request.data, t),
+    answer: t.cluster.refused(refusal.data.reason.type),
   };
-  const refused = { request: textOf(request.data, t), answer: t.cluster.refused(refusal.data.reason.type) };
   const later = clients.filter((client) => client.operation.calledMs > timeMs);
-  return [...later, { operation, server: refusal.server, stale: false, refused }, ...clients.slice(later.length)];
+  return [...later, { operation, server: refusal.server, stale: false }, ...clients.slice(later.length)];
 }
 
 function textOf(change: Extract<Action, { type: 'changeMembership' }>, { serverName, cluster }: CoreStrings): string {
