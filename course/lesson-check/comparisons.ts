@@ -75,7 +75,7 @@ export class Side {
 function shownOperations(run: Run, highlight: Highlight, hasHistory: boolean): number[] {
   if (hasHistory) return recentOperations(run).map(({ id }) => id);
   const named = targetsOf(highlight, 'client').map(({ name }) => name);
-  return readData(run, [], named).clients.map(({ operation }) => operation.id);
+  return readData(run, [], named).clients.flatMap(({ operation }) => ('id' in operation ? operation.id : []));
 }
 
 /** The side of each run that is compared, by its key. */

@@ -17,11 +17,11 @@ async function ringOf(story: string, width: number, isPicture = false, language:
   const recorded = await record(`${story}; > Look.`.replaceAll('; ', '\n'));
   const scene = stillAt(recorded, 1, language).still.scenes[0] as PosterMoment;
   const { height } = minimumSize(scene.run.frame().header.servers);
-  const { stage, table } = ringScene(scene, width, isPicture ? undefined : height);
-  const { geometry } = stage.context;
-  const linesOf = (key: string) => stage.placement.get(key)?.spot.flatMap(({ lines = [] }) => lines) ?? [];
+  const { ring, table } = ringScene(scene, width, isPicture ? undefined : height);
+  const { geometry } = ring.context;
+  const linesOf = (key: string) => ring.placement.get(key)?.spot.flatMap(({ lines = [] }) => lines) ?? [];
   function card(client: string, server: number) {
-    const box = stage.placement.get(`client ${client} ${server}`)?.spot[0] as Box;
+    const box = ring.placement.get(`client ${client} ${server}`)?.spot[0] as Box;
     const [heading, ...request] = box.lines ?? [];
     const [nearest] = [...geometry.places]
       .sort(([, a], [, b]) => distanceTo(box, a) - distanceTo(box, b))
@@ -29,8 +29,8 @@ async function ringOf(story: string, width: number, isPicture = false, language:
     const isBeyondWall = firstWall(geometry.walls, box, serverPosition(geometry, server)) < 1;
     return { box, heading, request: request.join(' '), nearest, isBeyondWall };
   }
-  const values = stage.servers.map(({ server: { id } }) => shownValues(id, linesOf(`state ${id}`), linesOf(NOTE)));
-  return { stage, table, card, values };
+  const values = ring.servers.map(({ server: { id } }) => shownValues(id, linesOf(`state ${id}`), linesOf(NOTE)));
+  return { ring, table, card, values };
 }
 
 const SPLIT = 'elect S1; write balance = 100; partition S1 S2; elect S3';
@@ -46,12 +46,12 @@ describe.for([319, 338, 314])('in a ring of %i px', (width) => {
 
   test.for(['figure', 'picture'])('no message covers a card of a %s, or loses its count to it', async (kind) => {
     const story = 'elect S1; partition S1 S2; elect S3; write balance = 70 nowait; wait for AppendEntries';
-    const { stage, card } = await ringOf(story, width, kind === 'picture');
+    const { ring, card } = await ringOf(story, width, kind === 'picture');
     const { box, heading, request, nearest } = card('A', 3);
     expect(request).toBe('put balance = 70 → waiting');
     if (nearest !== 3) expect(heading).toBe('client A at S3');
-    expect(stage.flights.filter((flight) => overlap(box, flight))).toEqual([]);
-    const counted = stage.flights.filter((flight) => stage.placement.get(countKey(flight)));
+    expect(ring.flights.filter((flight) => overlap(box, flight))).toEqual([]);
+    const counted = ring.flights.filter((flight) => ring.placement.get(countKey(flight)));
     expect(counted.map(({ message }) => message.to)).toEqual(expect.arrayContaining([4, 5]));
   });
 
@@ -129,13 +129,13 @@ describe.for([319, 338, 314])('in a ring of %i px', (width) => {
   });
 
   test('the trail of a message leads back to its sender', async () => {
-    const { stage } = await ringOf(
+    const { ring } = await ringOf(
       'servers A B C; elect A; write replicas = 3; change C D E nowait; wait for replication',
       width,
     );
-    const { geometry } = stage.context;
-    expect(stage.flights).toHaveLength(4);
-    for (const flight of stage.flights) {
+    const { geometry } = ring.context;
+    expect(ring.flights).toHaveLength(4);
+    for (const flight of ring.flights) {
       expect(distance(flight.tail, serverPosition(geometry, flight.message.from))).toBeLessThan(geometry.radius + 2);
       expect(distance(flight.tail, flight)).toBeGreaterThan(2 * geometry.message);
     }
