@@ -1,12 +1,22 @@
 // Which entries are committed. A server's commitIndex says only what that server knows, and a crash erases it.
 
 import type { Run } from '../../engine/run.js';
+import { type Configuration, configurationIndexes, storedConfigurations } from '../cluster/configurations.js';
+import { lastReset } from '../cluster/disks.js';
+import { hasSameVoters } from '../cluster/membership.js';
+import { stateAt } from '../events/step-events.js';
 import type { EventView, LogEntryView, LogWindow } from '../index.js';
 import { isSameEntry } from './log-has.js';
 
 type Event<K> = Extract<EventView, { kind: K }>;
 
-/** After a violation, servers may have committed different entries at one index. This many commits of it are compared. */
+/** A server's log at a step. */
+interface LogAt {
+  server: number;
+  step: number;
+}
+
+/** After a violation or a forced recovery, servers may commit different entries at one index. This many commits are compared. */
 const MAX_COMMITS = 16;
 
 /** The commits and truncations of a run. They come from its events, so nothing here assumes that Raft's rules are on. */
@@ -20,8 +30,11 @@ export class EntryHistory {
   #read = { branch: -1, headStep: 0, events: 0 };
   #events: EventView[] = [];
   #highest = 0;
+  #wasForced = false;
   /** Entries at earlier steps, by step, server and index. */
   readonly #entries = new Map<string, LogEntryView | undefined>();
+  /** The configurations in a log, by step and server. */
+  readonly #configurations = new Map<string, ReturnType<typeof storedConfigurations>>();
 
   /** `onReset` is called when the steps that were read no longer belong to the run's branch. */
   constructor(run: Run, onReset?: () => void) {
@@ -36,6 +49,7 @@ export class EntryHistory {
       this.#read.events = 0;
       this.#events = [];
       this.#entries.clear();
+      this.#configurations.clear();
       this.#onReset?.();
     }
     const since = this.#read.events;
@@ -55,6 +69,7 @@ export class EntryHistory {
     this.commits = past.filter((event) => event.kind === 'commitAdvanced');
     this.truncations = past.filter((event) => event.kind === 'entriesTruncated');
     this.#highest = this.commits.reduce((highest, { data }) => Math.max(highest, data.to), 0);
+    this.#wasForced = lastReset(this.#run, { kind: 'forced' }) !== undefined;
     return this;
   }
 
@@ -65,39 +80,77 @@ export class EntryHistory {
       .servers.every(({ lastIndex }) => lastIndex === 0);
   }
 
-  /** Whether any server has committed this entry. A caller that has windows of the current logs can pass them. */
-  isCommitted(entry: LogEntryView, logs?: readonly LogWindow[]): boolean {
-    const { servers } = this.#run.frame();
+  /**
+   * Whether any server of its cluster has committed this entry of `server`. A caller that has windows of the current logs can
+   * pass them.
+   */
+  isCommitted(server: number, entry: LogEntryView, logs?: readonly LogWindow[]): boolean {
+    const { header, servers } = this.#run.frame();
+    const { step } = header;
     const isKnown = (logs ?? servers.map(({ id }) => this.#run.log(id, entry.index, 1))).some(
-      ({ server, entries, firstIndex }) =>
-        entry.index <= (servers[server - 1]?.commitIndex ?? 0) && isSameEntry(entries[entry.index - firstIndex], entry),
+      ({ server: other, entries, firstIndex }) =>
+        entry.index <= (servers[other - 1]?.commitIndex ?? 0) &&
+        isSameEntry(entries[entry.index - firstIndex], entry) &&
+        this.#isOneCluster(entry.index, { server, step }, { server: other, step }),
     );
-    return isKnown || this.commitOf(entry) !== undefined;
+    return isKnown || this.commitOf(server, entry) !== undefined;
   }
 
-  /** Whether another entry is known to be committed at its index, and this one is not. A recording may lack the events to tell. */
-  isSuperseded(entry: LogEntryView): boolean {
-    const { index } = entry;
-    if (this.isCommitted(entry)) return false;
-    const { step = 0, server } = this.commits.find(({ data }) => data.from < index && index <= data.to) ?? {};
-    return Boolean(server && (this.entryAt(step, server, index) ?? this.entryAt(step - 1, server, index)));
+  /** Whether its cluster is known to have committed another entry at its index. A recording may lack the events to tell. */
+  isSuperseded(server: number, entry: LogEntryView): boolean {
+    if (this.isCommitted(server, entry)) return false;
+    const own = { server, step: this.#run.frame().header.step };
+    return this.#commitsAt(entry.index).some((commit) => {
+      const log = this.#committedLog(commit, entry.index);
+      return log !== undefined && this.#isOneCluster(entry.index, own, log);
+    });
   }
 
-  /** The event with which a server first committed this entry. */
-  commitOf(entry: LogEntryView): EventView | undefined {
+  /** The event with which its cluster first committed this entry, which `server` had at `step`. */
+  commitOf(server: number, entry: LogEntryView, step = this.#run.frame().header.step): EventView | undefined {
     const { index } = entry;
-    if (index > this.#highest) return undefined;
+    return this.#commitsAt(index).find((commit, i) => {
+      const log = this.#committedLog(commit, index);
+      if (!log || !isSameEntry(this.entryAt(log.step, log.server, index), entry)) return false;
+      // On a follower, a snapshot may have replaced the entry in that step.
+      if (log.step < commit.step && i > 0 && this.#run.at(commit.step).inspect(log.server).role !== 'leader')
+        return false;
+      return this.#isOneCluster(index, { server, step }, log);
+    });
+  }
+
+  /** The first commit of an index, and later ones if they may be of other entries. */
+  #commitsAt(index: number): EventView[] {
+    if (index > this.#highest) return [];
+    const mayDiffer = this.#wasForced || this.#run.frame().header.violations > 0;
     return this.commits
       .filter(({ data }) => data.from < index && index <= data.to)
-      .slice(0, this.#run.frame().header.violations > 0 ? MAX_COMMITS : 1)
-      .find(({ step, server }, i) => {
-        if (!server) return false;
-        const kept = this.entryAt(step, server, index);
-        if (kept) return isSameEntry(kept, entry);
-        // A leader may have compacted the entry in the same step. On a follower, a snapshot may have replaced it.
-        if (!isSameEntry(this.entryAt(step - 1, server, index), entry)) return false;
-        return i === 0 || this.#run.at(step).inspect(server).role === 'leader';
-      });
+      .slice(0, mayDiffer ? MAX_COMMITS : 1);
+  }
+
+  /** The log that has the entry of a commit. A leader may have compacted that entry in the same step. */
+  #committedLog({ server, step }: EventView, index: number): LogAt | undefined {
+    if (!server) return undefined;
+    return [step, step - 1].map((one) => ({ server, step: one })).find((log) => this.entryAt(log.step, server, index));
+  }
+
+  /**
+   * Two clusters may each have an equal entry at one index, such as a no-op. A forced recovery has changed the voters before it in
+   * the logs of only one. That does not count if `own` was following `other`, which has won it back.
+   */
+  #isOneCluster(index: number, own: LogAt, other: LogAt): boolean {
+    if (!this.#wasForced || (own.server === other.server && own.step === other.step)) return true;
+    if (hasSameVoters(this.#configurationBefore(own, index), this.#configurationBefore(other, index))) return true;
+    return stateAt(this.#run, other.step).frame().servers[own.server - 1]?.leader === other.server;
+  }
+
+  #configurationBefore({ server, step }: LogAt, index: number): Configuration {
+    const key = `${step} ${server}`;
+    const stored =
+      this.#configurations.get(key) ??
+      storedConfigurations(stateAt(this.#run, step), server, configurationIndexes(this.#run));
+    this.#configurations.set(key, stored);
+    return stored.findLast((one) => one.index < index) ?? stored[0];
   }
 
   entryAt(step: number, server: number, index: number): LogEntryView | undefined {

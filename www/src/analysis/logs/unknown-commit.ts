@@ -2,9 +2,7 @@
 
 import { ROLE, STATUS } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
-import { lastReset } from '../cluster/disks.js';
 import { isRuleOn } from '../cluster/majority.js';
-import { readMembership } from '../cluster/membership.js';
 import type { UnknownCommit } from '../findings.js';
 import type { LogEntryView } from '../index.js';
 import { entryHistory, entryIn } from './entry-history.js';
@@ -17,14 +15,7 @@ export function unknownCommit(run: Run, leader: number): UnknownCommit | null {
   const first = entryIn(run, leader, commitIndex + 1);
   if (!first) return null;
   const history = entryHistory(run);
-  const force = lastReset(run, { kind: 'forced' });
-  const peers = force && readMembership(run).servers[leader - 1]?.peers;
-  const isCommitted = (entry: LogEntryView): boolean => {
-    if (!force || !peers) return history.isCommitted(entry);
-    // Another cluster may have committed an equal entry, such as its no-op.
-    const commit = history.commitOf(entry);
-    return commit !== undefined && (commit.id < force.id || peers.includes(commit.server ?? 0));
-  };
+  const isCommitted = (entry: LogEntryView): boolean => history.isCommitted(leader, entry);
   if (!isCommitted(first)) return null;
 
   /** Binary search for the last entry from `low` on that has a property of a prefix of the log. */

@@ -206,7 +206,7 @@ export const en = {
   removed: (servers: string, count: number) => `${capitalise(servers, count)} ${count === 1 ? 'is' : 'are'} removed.`,
   needs: (tally: Tally) => `A write now needs ${outOf(tally.need, tally)}.`,
   changeOpen: 'The change is not complete yet.',
-  changeEnded: 'That ends the change of members, which can no longer be completed.',
+  changeEnded: 'That ends the membership change, which can no longer be completed.',
   bothMajorities: (tally: Tally) =>
     `A write needs ${isMajority(tally) ? 'a majority' : 'half'} of the old voters and of the new ones.`,
   unaware: (servers: string, count: number) =>

@@ -4,12 +4,15 @@ import { expect, onTestFinished, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
 import { play, runOf, stepOf, storeWith } from '../../../testing/sandbox-store.js';
 import { NO_FACTS } from '../../analysis/ring-facts.js';
+import type { Run } from '../../engine/run.js';
 import { type Action, Cluster, MEMBER } from '../../engine.js';
 import { en as english } from '../../i18n/en/index.js';
 import { withPanelWords } from '../../i18n/index.js';
 import { zh as chinese } from '../../i18n/zh/index.js';
 import { partitionOf } from '../../moves/offer.js';
 import { describeStep } from '../../narration/steps/describe-step.js';
+import { record } from '../../scenario/recorded/record.js';
+import { RecordedRun } from '../../scenario/recorded/recorded-run.js';
 import type { Command } from '../../store/commands/commands.js';
 import { COMMANDS } from '../../store/commands/handlers.js';
 import { movesUntil } from '../../store/live/move-list.js';
@@ -18,6 +21,7 @@ import { copiesFacts } from '../../views/drawings/copies.js';
 import { drawing as diskDrawing } from '../../views/drawings/disk.js';
 import { ANYWHERE } from '../../views/drawings/drawing.js';
 import { buildMenu } from '../../views/ring/input/menus.js';
+import { LogHistory } from '../../views/shared/logs/log-history.js';
 import { findings, readScene } from '../why/stalls.js';
 import { narrateTakenBack, tellMove } from './tell-move.js';
 
@@ -117,6 +121,63 @@ test('another entry at the same index and term is no copy, in a log or in a snap
   expect(counts).toMatchObject([{ stored: [1, 2], missing: [3] }]);
 });
 
+/** For each server but the spares, the indexes that the logs mark as committed. The card of copies must agree. */
+function committedIn(run: Run): number[][] {
+  const history = new LogHistory(run);
+  history.update();
+  const logs = run.frame().servers.map(({ id }) => run.log(id));
+  return logs.slice(0, run.experiment.cluster.servers).map(({ server, entries }) =>
+    entries.flatMap((entry) => {
+      const isMarked = history.isCommitted(server, entry, logs);
+      const { verdict } = copiesFacts(run, { ...ANYWHERE, server, index: entry.index }) ?? {};
+      expect(verdict === 'committed').toBe(isMarked);
+      return isMarked ? entry.index : [];
+    }),
+  );
+}
+
+const recordingOf = (run: Cluster): Run => {
+  const recorded = RecordedRun.parse(record(run, { allEvents: false, details: false }));
+  recorded.seek(run.frame().header.step);
+  return recorded;
+};
+
+test('a no-op is not marked as committed because the other cluster has committed an equal one', async () => {
+  const run = runOf(await twoClusters(3));
+  run.seek(run.lastEvents({ server: 1, kinds: ['becomeLeader'] })[0]?.step ?? 0);
+  const [own, other] = [1, 3].map((id) => run.log(id, 3, 1).entries);
+  expect(own).toEqual(other);
+  expect(copiesFacts(run, { ...ANYWHERE, server: 1 })?.counts).toMatchObject([{ stored: [1], missing: [2, 3] }]);
+  for (const shown of [run, recordingOf(run)])
+    expect(committedIn(shown)).toEqual([
+      [1, 2],
+      [1, 2],
+      [3, 4],
+    ]);
+});
+
+test('nor because the old cluster had committed an equal one before the recovery', async () => {
+  const store = await open(3);
+  make(store, write(1, '1'), ...on('crash', 3), { type: 'transferLeadership', target: 2 });
+  play(store, 100);
+  make(store, { type: 'force', servers: [3] });
+  make(store, ...on('crash', 1, 2), ...on('restart', 3), { type: 'setDiskLatency', server: 3, ms: 500 });
+  make(store, ...on('timeout', 3));
+  const run = runOf(store);
+  while (run.log(3).lastIndex < 3) run.step();
+  expect(run.log(3, 3, 1).entries).toEqual(run.log(2, 3, 1).entries);
+  expect(committedIn(run)).toEqual([[1, 2, 3], [1, 2, 3], []]);
+  expect(why(store)).not.toContain('already committed');
+});
+
+test('what each cluster has committed stays marked after all its servers have crashed', async () => {
+  const store = await twoClusters(3);
+  make(store, write(1, '3'), ...on('crash', 1, 2, 3));
+  const run = runOf(store);
+  const all = [1, 2, 3, 4];
+  for (const shown of [run, recordingOf(run)]) expect(committedIn(shown)).toEqual([all, all, [3, 4]]);
+});
+
 test('copies are counted among the voters of the leader that took the write', async () => {
   const store = await twoClusters(5);
   make(store, write(5, '3'));
@@ -186,7 +247,7 @@ test.for<Action>([
   while (runOf(store).frame().progress(1, 4).matchIndex === 0) runOf(store).step();
   make(store, action);
   expect(store.goal).toBeNull();
-  expect(said(store)).toContain('That ends the change of members, which can no longer be completed.');
+  expect(said(store)).toContain('That ends the membership change, which can no longer be completed.');
   expect(said(store, zh)).toContain('进行中的成员变更因此无法完成，已经终止。');
 });
 

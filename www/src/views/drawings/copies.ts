@@ -1,7 +1,9 @@
 // The copies of an entry against the number that a commit needs (§5.3, §5.4.2, §6).
 
 import { html, nothing } from 'lit';
+import { lastReset } from '../../analysis/cluster/disks.js';
 import { countVoters, isRuleOn, quorumSize } from '../../analysis/cluster/majority.js';
+import { readMembership } from '../../analysis/cluster/membership.js';
 import { newestServer } from '../../analysis/cluster/newest.js';
 import { latestEvents } from '../../analysis/events/latest-events.js';
 import {
@@ -42,7 +44,7 @@ export interface CopiesFacts {
   /** Absent if only a snapshot has the entry. */
   entry?: Pick<LogEntryView, 'kind' | 'text'>;
   counts: Count[];
-  /** `committed`: by any server. In the last three cases there are enough copies. */
+  /** `committed`: by any server of its cluster. In the last three cases there are enough copies. */
   verdict: 'committed' | 'tooFew' | 'earlierTerm' | 'unacknowledged' | 'notLeader';
   /** Set if the entry is committed, and `server` runs but does not know that. A leader of a later term may have done it. */
   unaware: { newerLeader: number | null } | null;
@@ -89,14 +91,15 @@ export function copiesFacts(run: Run, at: Pointer): CopiesFacts | null {
   const gone = holding(run, owner.id, wanted) === 'no' ? { replacedBy: currentTerm ?? null } : null;
   const isKnown = !gone && index <= Math.max(owner.commitIndex, owner.lastIncludedIndex);
   const history = entryHistory(run);
-  const isCommitted = isKnown || (entry !== undefined && history.isCommitted(entry));
-  const commit = !isKnown && entry ? history.commitOf(entry) : undefined;
+  const isCommitted = isKnown || (entry !== undefined && history.isCommitted(owner.id, entry));
+  const commit = !isKnown && entry ? history.commitOf(owner.id, entry) : undefined;
 
   const isOff = (rule: RuleName) => !isRuleOn(run, rule);
   // A snapshot usually holds the committed entry of an index. A recorded run need not have the events that say which that is.
   const isPresumed =
     isCommitted || (history.commits.length === 0 && servers.every((other) => other.term <= owner.lastTerm));
-  const states = servers.map(({ id }) => STATES[holding(run, id, wanted, { isPresumed })]);
+  const others = entry?.kind === 'noop' ? inOtherCluster(run, owner.id, index) : [];
+  const states = servers.map(({ id }) => STATES[others.includes(id) ? 'no' : holding(run, id, wanted, { isPresumed })]);
   const stateOf = (id: number) => states[id - 1] ?? 'missing';
   const committer = commit?.server ? run.at(Math.max(0, commit.step - 1)).inspect(commit.server) : undefined;
   const configuration = committer?.configuration ?? configurationFor(run, owner.id, index);
@@ -145,6 +148,16 @@ export function copiesFacts(run: Run, at: Pointer): CopiesFacts | null {
 function entryAtEvent(run: Run, id: number | undefined, index: number): LogEntryView | undefined {
   const [event] = id === undefined ? [] : run.events({ since: id, limit: 1 });
   return event?.server && event.id === id ? entryHistory(run).entryAt(event.step, event.server, index) : undefined;
+}
+
+/** The servers whose entry at `index` comes from another cluster than that of `server`. Its no-op may look the same. */
+function inOtherCluster(run: Run, server: number, index: number): number[] {
+  const force = lastReset(run, { kind: 'forced' });
+  if (force?.kind !== 'forced' || index <= force.data.index) return [];
+  const peers = readMembership(run).servers[server - 1]?.peers;
+  const { servers } = run.frame();
+  const followed = [server, servers[server - 1]?.leader || server];
+  return servers.flatMap(({ id, leader }) => (!peers || peers.includes(id) || followed.includes(leader) ? [] : id));
 }
 
 const isReached = ({ stored, needed }: Count): boolean => stored.length >= needed;

@@ -18,7 +18,7 @@ export function firstConflicts(run: RunState, reference: FrameServer, history: L
     const termAt = (index: number) => {
       if (index >= reference.lastIncludedIndex) return newest.termAt(index);
       const entry = entryIn(run, server.id, index);
-      return entry && !history.isSuperseded(entry) ? entry.term : undefined;
+      return entry && !history.isSuperseded(server.id, entry) ? entry.term : undefined;
     };
     return firstConflict({ first: 1, last: newest.last, termAt }, comparable(run, server), agreed, matching);
   };

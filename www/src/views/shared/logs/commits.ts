@@ -8,7 +8,7 @@ export interface Commits {
   /** The end of the safe prefix, if that is marked in place of commits. */
   safeIndex: number | undefined;
   showsIndex(commitIndex: number): boolean;
-  isCommitted(entry: LogEntryView, logs: readonly LogWindow[]): boolean;
+  isCommitted(server: number, entry: LogEntryView, logs: readonly LogWindow[]): boolean;
 }
 
 /** `isAsked`: the highlight has the target `commit`. */
@@ -17,11 +17,11 @@ export function commitsOf(history: LogHistory, given: GivenLogs | undefined, isA
     return {
       safeIndex: isAsked ? given.safePrefix.length : undefined,
       showsIndex: () => false,
-      isCommitted: ({ index, term }) => isAsked && given.safePrefix[index - 1] === term,
+      isCommitted: (_, { index, term }) => isAsked && given.safePrefix[index - 1] === term,
     };
   return {
     safeIndex: undefined,
     showsIndex: (commitIndex) => isAsked || !isInventedCommit(given, commitIndex),
-    isCommitted: (entry, logs) => history.isCommitted(entry, logs),
+    isCommitted: (server, entry, logs) => history.isCommitted(server, entry, logs),
   };
 }

@@ -22,7 +22,7 @@ function factsAt(run: Run, history: LogHistory, step: number) {
   history.update();
   const logs = run.frame().servers.map(({ id }) => run.log(id));
   return logs.map((log) => ({
-    committed: log.entries.filter((entry) => history.isCommitted(entry, logs)).map(({ index }) => index),
+    committed: log.entries.filter((entry) => history.isCommitted(log.server, entry, logs)).map(({ index }) => index),
     traces: [...history.overwritten(log, 1, 100)].map(([index, { entry, was }]) => `#${index} ${entry.text} ${was}`),
   }));
 }

@@ -67,13 +67,13 @@ export class LogHistory {
     return this.#snapshots.get(key) ?? null;
   }
 
-  /** Whether any server has committed this entry. `logs` are windows of the current logs; they usually suffice. */
-  isCommitted(entry: LogEntryView, logs: readonly LogWindow[]): boolean {
-    return this.#history.isCommitted(entry, logs);
+  /** Whether its cluster has committed this entry of `server`. `logs` are windows of the current logs; they usually suffice. */
+  isCommitted(server: number, entry: LogEntryView, logs: readonly LogWindow[]): boolean {
+    return this.#history.isCommitted(server, entry, logs);
   }
 
-  isSuperseded(entry: LogEntryView): boolean {
-    return this.#history.isSuperseded(entry);
+  isSuperseded(server: number, entry: LogEntryView): boolean {
+    return this.#history.isSuperseded(server, entry);
   }
 
   /** By index, from `first` to `last`: the entry that was last removed from this log, unless the log has it again or was wiped. */
@@ -109,7 +109,7 @@ export class LogHistory {
   }
 
   #stateOf(entry: LogEntryView, truncation: EventView): Overwritten['was'] {
-    const commit = this.#history.commitOf(entry);
+    const commit = this.#history.commitOf(truncation.server ?? 0, entry, truncation.step - 1);
     if (!commit || commit.id > truncation.id) return 'uncommitted';
     // Raft lets an old leader overwrite a copy of what a later term has committed elsewhere.
     const termAt = ({ step, server }: EventView) => this.#run.at(step).frame().servers[Number(server) - 1]?.term ?? 0;

@@ -81,10 +81,10 @@ export function readLogs(source: LogSource, { first, count }: { first: number; c
         log.lastIncludedIndex >= first && {
           snapshotState: stateText(history.snapshotState(server), t),
         }),
-      committed: new Set(log.entries.filter((entry) => commits.isCommitted(entry, logs)).map(({ index }) => index)),
+      committed: new Set(log.entries.filter((entry) => commits.isCommitted(id, entry, logs)).map(({ index }) => index)),
       superseded: new Set(
         log.entries
-          .filter((entry) => entry.index < reference.lastIncludedIndex && history.isSuperseded(entry))
+          .filter((entry) => entry.index < reference.lastIncludedIndex && history.isSuperseded(id, entry))
           .map(({ index }) => index),
       ),
       overwritten: new Map(
