@@ -13,6 +13,7 @@ import { record } from './markdown/recorder.js';
 import { stillAt } from './picture/picture.js';
 import { LIGHT } from './poster/colours.js';
 import { drawLogs, figureLogs } from './poster/logs/logs.js';
+import { drawRing } from './poster/ring/ring.js';
 import type { PosterMoment } from './poster/view.js';
 
 const BEHIND = 'servers 3; elect S1; crash S3; write a = 1; write a = 2; write a = 3';
@@ -109,6 +110,16 @@ test.for([
   const scene = await sceneOf(`${RESTORING}; highlight snapshot; > Restoring.; ${lines}wait until S3 has restored`);
   expect(textsOf(rowsOf(scene).marks).filter((text) => text === 'a=3')).toHaveLength(2);
   expect(cellsIn(scene, 3)).toBe('[1-4]|');
+});
+
+test.for([
+  ['en', 'restoring snapshot'],
+  ['zh', '快照恢复中'],
+] as const)('the ring marks a server until it has restored its snapshot (%s)', async ([language, label]) => {
+  const during = await sceneOf(RESTORING, language);
+  for (const width of [360, 650]) expect(textsOf(drawRing(during, width).marks).join()).toContain(label);
+  const after = await sceneOf(`${RESTORING}; wait until S3 has restored`, language);
+  expect(textsOf(drawRing(after, 650).marks).join()).not.toContain(label);
 });
 
 test('a highlight says which snapshot is being restored', async () => {

@@ -45,6 +45,7 @@ export const cluster = {
   stateOf: (servers: string | null, values: string) => `${servers ?? 'All servers'}: ${values}`,
   writingSnapshot: (percent: number): string => `writing snapshot ${percent}%`,
   receivingSnapshot: (percent: number): string => `snapshot ${percent}%`,
+  restoringSnapshot: 'restoring snapshot',
   serverNotes: (notes: {
     elected: boolean;
     commits: boolean;

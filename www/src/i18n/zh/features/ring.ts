@@ -39,6 +39,7 @@ export const cluster: typeof english = {
   stateOf: (servers, values) => `${servers ?? '所有节点'}：${values}`,
   writingSnapshot: (percent) => `写快照 ${percent}%`,
   receivingSnapshot: (percent) => `接收快照 ${percent}%`,
+  restoringSnapshot: '快照恢复中',
   serverNotes: ({ elected, commits, member, picked, isOld, intervention }) => [
     ...(intervention ? [INTERVENTIONS[intervention]] : []),
     ...(isOld ? ['旧 Leader'] : []),

@@ -2,7 +2,7 @@ import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { hasBit, isJoint } from '../../../analysis/cluster/configurations.js';
 import { appearance, type FrameServer } from '../../../analysis/index.js';
 import type { DesignLabels } from '../../../analysis/ring-facts.js';
-import { ROLE, STATUS, TIMER } from '../../../engine/frame.js';
+import { isRestoring, ROLE, STATUS, TIMER } from '../../../engine/frame.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import { describeServer, type ServerStanding } from '../../../ui/describe-server.js';
 import type { MachineState } from '../../shared/cluster/facts.js';
@@ -123,6 +123,7 @@ export function activityDetails(server: FrameServer, notes: ServerNotes, t: Core
   if (status === STATUS.crashed) return [];
   const texts: string[] = [];
   if (receiving !== null) texts.push(t.cluster.receivingSnapshot(Math.round(receiving * 100)));
+  if (isRestoring(server)) texts.push(t.cluster.restoringSnapshot);
   if (server.takingSnapshot) texts.push(t.cluster.writingSnapshot(Math.round(written * 100)));
   if (isCampaigning(server)) texts.push(...voteCountTexts(server, notes, t));
   else if (showsVote === 'others' && votedFor > 0 && votedFor !== id) texts.push(t.votedFor(votedFor));
