@@ -3,7 +3,7 @@
 import { isRestoring } from '../../engine/frame.js';
 import type { Run } from '../../engine/run.js';
 import { stateAt } from '../events/step-events.js';
-import type { EventView, FrameServer } from '../index.js';
+import type { EventView, Frame, FrameServer } from '../index.js';
 
 /** So many of a leader's latest snapshots, or changes of progress, are searched. */
 const MAX_EVENTS = 1_000;
@@ -12,9 +12,13 @@ const MAX_EVENTS = 1_000;
 export const needsSnapshot = (follower: Pick<FrameServer, 'lastIndex'>, leader: FrameServer): boolean =>
   follower.lastIndex + 1 < leader.firstRetainedIndex;
 
-/** Whether the leader of a server that is restoring a snapshot can no longer send the entry after that snapshot. */
-export const needsAnotherSnapshot = (server: FrameServer, leader: FrameServer): boolean =>
-  isRestoring(server) && server.leader === leader.id && needsSnapshot({ lastIndex: server.lastIncludedIndex }, leader);
+/** Whether a server is restoring a snapshot, and a leader that replicates to it can no longer send the entry that it needs next. */
+export const needsAnotherSnapshot = (frame: Frame, server: FrameServer, leader: FrameServer): boolean =>
+  isRestoring(server) &&
+  server.leader === leader.id &&
+  // A forced recovery or a membership change may have left the server out since it last heard from that leader.
+  frame.progress(leader.id, server.id).state > 0 &&
+  needsSnapshot(server, leader);
 
 /**
  * The compaction that made the last snapshot transfer in a chain of causes necessary. It causes no message, so the engine's chain

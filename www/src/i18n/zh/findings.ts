@@ -49,7 +49,7 @@ export function findingInChinese(found: Finding): string {
     case 'lostEntries':
       return `S${found.server} 丢失了已确认的日志条目，而 Leader S${found.leader} 不会重发这些条目。请把 S${found.server} 移出集群，再添加一个空节点作为 Learner。`;
     case 'restoring':
-      return `S${found.server} 正在从截至条目 ${found.index} 的快照恢复，完成之前不会确认新条目，也不会投票。${found.discardedBy ? `S${found.discardedBy} 已丢弃条目 ${found.index + 1}，所以 S${found.server} 还需要一个快照。` : ''}`;
+      return `S${found.server} 正在从截至条目 ${found.index} 的快照恢复，完成之前不会确认新条目，也不会投票。${found.discarded ? `S${found.discarded.leader} 已丢弃条目 ${found.discarded.index}，所以 S${found.server} 还需要一个快照。` : ''}`;
     case 'electing':
       return `S${found.server} ${found.pre ? `正在为任期 ${found.term} 预投票` : `是任期 ${found.term} 的 Candidate`}：${amongVoters(found.of)}已得 ${found.have} 票，需要 ${found.need} 票。`;
     case 'extraTimeout':

@@ -32,8 +32,8 @@ export function describeSnapshot(now: Situation): Sentence[] {
 /** Names a member whose restore will end too late for it to continue from the leader's log. */
 export function describeNextSnapshot(now: Situation): string | undefined {
   const { leader, members } = now.network;
-  const late = leader && members.find((server) => needsAnotherSnapshot(server, leader));
-  return late && now.words.needsAnotherSnapshot(now.name(late), now.name(leader), late.lastIncludedIndex + 1);
+  const late = leader && members.find((server) => needsAnotherSnapshot(now.run.frame(), server, leader));
+  return late && now.words.needsAnotherSnapshot(now.name(late), now.name(leader), late.lastIndex + 1);
 }
 
 /** Describes the snapshots that the move has asked for. */

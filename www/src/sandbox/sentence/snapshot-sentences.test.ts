@@ -12,6 +12,8 @@ import { lastChange } from '../../moves/next-change/changes.js';
 import { describeStep } from '../../narration/steps/describe-step.js';
 import { COMMANDS } from '../../store/commands/handlers.js';
 import type { Store } from '../../store/store.js';
+import { drawing as diskDrawing } from '../../views/drawings/disk.js';
+import { ANYWHERE } from '../../views/drawings/drawing.js';
 import { chainOf } from '../why/chain.js';
 import { findings, readScene } from '../why/stalls.js';
 import { tellMove } from './tell-move.js';
@@ -93,6 +95,28 @@ test.for([
   const { events, background } = chainOf(run, last?.id ?? 0, run.markers(), []);
   const added = events.filter(({ id }) => background.has(id));
   expect(added).toMatchObject([{ kind: 'logCompacted', data: { index: isNeeded ? 5 : 3 } }]);
+});
+
+test('a leader promises no snapshot to a server that a forced recovery has left out', async () => {
+  const store = await whileRestoring();
+  make(store, write('3'), { type: 'force', servers: [1] });
+  COMMANDS.act(store, { type: 'restart', server: 1 });
+  make(store, { type: 'timeout', server: 1 });
+  expect([runOf(store).leader(), runOf(store).inspect(3).leader]).toEqual([1, 1]);
+  expect(why(store)).toContain('S3 is restoring');
+  expect(why(store)).not.toContain('another snapshot');
+});
+
+test('the card of a disk names the snapshot that a restore has not stored yet', async () => {
+  const store = await whileRestoring();
+  const card = (t: typeof en, language: 'en' | 'zh') => {
+    const facts = diskDrawing.facts(runOf(store), { ...ANYWHERE, server: 3 });
+    return facts && diskDrawing.view(facts, { t, language }).text;
+  };
+  expect(card(en, 'en')).toMatch(/Not on disk: snapshot$/);
+  make(store, { type: 'crash', server: 3 });
+  expect(card(en, 'en')).toMatch(/Lost in the crash: snapshot$/);
+  expect(card(zh, 'zh')).toMatch(/宕机时丢失：快照$/);
 });
 
 test('the steps tell the start, the middle and the end of a restore, and Next change stops at its end', async () => {

@@ -227,12 +227,13 @@ function sendable({ run }: Session, id: number): number[] {
   return [...retained, ...entries].map(({ index }) => index);
 }
 
-/** Whether `leader` has compacted the entry after the snapshot that `follower` is restoring, and has not kept it. */
+/** Whether `leader` has discarded the next entry of its member `follower`, which is restoring a snapshot. */
 function isOutrun(session: Session, follower?: string, leader?: string, index?: string): boolean {
   const lastIncluded = (name?: string) => session.run.log(idIn(name)).lastIncludedIndex;
-  const next = lastIncluded(follower) + 1;
+  const next = session.run.log(idIn(follower)).lastIndex + 1;
+  const isMember = session.now.view(idIn(leader)).progress.some(({ server }) => server === idIn(follower));
   const isGone = next <= lastIncluded(leader) && !sendable(session, idIn(leader)).includes(next);
-  return isRestoring(session, idIn(follower)) && next === Number(index) && isGone;
+  return isRestoring(session, idIn(follower)) && isMember && next === Number(index) && isGone;
 }
 
 const VOTERS = '((?:old |new )?(?:server|voter))s?';

@@ -20,7 +20,7 @@ export interface Memory extends Persistent {
   state: [key: string, value: string][];
 }
 
-type Field = 'currentTerm' | 'votedFor' | 'log';
+type Field = 'currentTerm' | 'votedFor' | 'snapshot' | 'log';
 
 export interface DiskFacts {
   server: number;
@@ -48,7 +48,8 @@ function missingFrom(disk: Persistent, memory: Persistent): Field[] {
   const differs = {
     currentTerm: memory.currentTerm !== disk.currentTerm,
     votedFor: memory.votedFor !== null && memory.votedFor !== disk.votedFor,
-    log: memory.lastIndex > disk.lastIndex,
+    snapshot: memory.lastIncludedIndex > disk.lastIncludedIndex,
+    log: memory.lastIndex > Math.max(disk.lastIndex, memory.lastIncludedIndex),
   };
   return (Object.keys(differs) as Field[]).filter((field) => differs[field]);
 }
@@ -84,7 +85,7 @@ const en = {
   disk: 'disk',
   memory: 'memory',
   labels: { currentTerm: 'currentTerm', votedFor: 'votedFor', log: 'log', commitIndex: 'commitIndex', state: 'state' },
-  fields: { currentTerm: 'term', votedFor: 'vote', log: 'entries' },
+  fields: { currentTerm: 'term', votedFor: 'vote', snapshot: 'snapshot', log: 'entries' },
   none: 'none',
   empty: 'empty',
   wiped: 'wiped',
@@ -105,7 +106,7 @@ const zh: typeof en = {
   disk: '磁盘',
   memory: '内存',
   labels: { ...en.labels, log: '日志', state: '状态' },
-  fields: { currentTerm: '任期', votedFor: '投票', log: '条目' },
+  fields: { currentTerm: '任期', votedFor: '投票', snapshot: '快照', log: '条目' },
   none: '无',
   empty: '空',
   wiped: '已清空',
@@ -168,7 +169,7 @@ export const drawing: DrawingKind<DiskFacts> = {
     const disk = cells(facts.disk);
     const memory = facts.memory && cells(facts.memory);
     const [outcome, tone] = outcomeOf(facts, w);
-    const mark = (fields: readonly Row[] | undefined, row: Row) => (fields?.includes(row) ? 'unsaved' : '');
+    const mark = (fields: readonly string[] | undefined, row: Row) => (fields?.includes(row) ? 'unsaved' : '');
     const wiped = html`<td class="wiped" rowspan=${ROWS.length}>${w.wiped}</td>`;
     const line = (row: Row, i: number) => html`<tr>
       <th>${w.labels[row]}</th>
