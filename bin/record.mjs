@@ -31,10 +31,11 @@ export function run(file, { out, url }) {
     throw new FigureError(`${file} is the scenario; choose another file for the recorded run`);
   return withText(file, async (text, recorder) => {
     const { attributes, recording } = await recorder.record(text, (line) => console.error(`raft-playground: ${line}`));
-    if (!out) return recorder.markup(attributes, text);
+    const { source = '' } = attributes;
+    if (!out) return recorder.markup(attributes, source);
     mkdirSync(dirname(out), { recursive: true });
     writeFileSync(out, recording);
     const recorded = url || urlPath(dirname(out)) + encodeURIComponent(basename(out));
-    return recorder.markup({ ...attributes, recorded }, text);
+    return recorder.markup({ ...attributes, recorded }, source);
   });
 }

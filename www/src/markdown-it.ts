@@ -42,7 +42,7 @@ export default function markdownItRaft({ renderer: { rules } }: MarkdownIt): voi
     const text = token.content.replace(/\n$/, '');
     const attributes = figureOfBlock({ text, file, line: (token.map?.[0] ?? 0) + 1 });
     // Where the HTML becomes a Vue template, `v-pre` keeps Vue from looking for a component and from reading the text.
-    const figure = titled(markup({ 'v-pre': '', ...attributes }, text), titleIn(token.info));
+    const figure = titled(markup({ 'v-pre': '', ...attributes }, attributes.source ?? ''), titleIn(token.info));
     return `${isInCodeGroup(tokens, index) ? asTab(figure, token.info) : figure}\n`;
   };
 }

@@ -51,6 +51,6 @@ function figureNode(block: Node, { path, data = {} }: File) {
     type: 'blockquote',
     position: block.position,
     data: { hName: 'raft-playground', hProperties: { ...attributes, ...Object.fromEntries(flags) } },
-    children: [{ type: 'code', value: text }],
+    children: [{ type: 'code', value: attributes.source }],
   };
 }

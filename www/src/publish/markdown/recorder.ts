@@ -13,13 +13,18 @@ import type { Attributes } from './markup.js';
 import { checkOptions, inOptionLine } from './options.js';
 import { inFile } from './place.js';
 import { progressLines } from './progress.js';
+import { shownText } from './shown-text.js';
 
 export { decodeText } from '../../engine/formats/decode.js';
 export { nearestName } from '../../engine/spelling.js';
 export { markup } from './markup.js';
+export { shownText } from './shown-text.js';
 export { figureWarnings, warningsIn } from './warnings.js';
 
-/** The attributes of the text's figure, and the recording that they hold. `onProgress` gets some lines if the run is long. */
+/**
+ * The attributes of the text's figure, and the recording that they hold. Publish their `source` in place of `text`, which may hold
+ * more. `onProgress` gets some lines if the run is long.
+ */
 export function record(
   text: string,
   onProgress: (line: string) => void = () => {},
@@ -27,7 +32,7 @@ export function record(
   return withOptions(text, async (options) => {
     // With `start`, the author has chosen the first picture.
     const rest = 'start' in options ? {} : { rest: '' };
-    const attributes = { show: 'ring logs caption', ...rest, ...options, source: text };
+    const attributes = { show: 'ring logs caption', ...rest, ...options, source: await shownText(text) };
     const recording = await recordFigure(attributes, { allEvents: false, onProgress: progressLines(onProgress) });
     return { attributes: { ...attributes, recorded: await toDataUrl(recording) }, recording };
   });

@@ -1,0 +1,20 @@
+// A figure's markup repeats its text, and a link or a recording may have branches that the figure does not play.
+
+import { can } from '../../engine/run.js';
+import { displayOf, withFigureLink } from '../../scenario/presentation/display.js';
+import { linkOf, shownBranch } from '../../store/sharing/shown-branch.js';
+import { isTextFormInPlace, openSource } from '../../store/sources/source.js';
+
+/** A link or a recording with only its current branch. Any other text stays as it is. */
+export async function shownText(text: string): Promise<string> {
+  if (isTextFormInPlace(text)) return text;
+  const run = await openSource({ script: text });
+  try {
+    if (!can(run, 'cluster') || run.branches().length === 1) return text;
+    const branch = shownBranch(run);
+    const isLink = text.trim().startsWith('#');
+    return isLink ? withFigureLink(await linkOf(run, branch), displayOf(run)) : run.transcript.text([branch]);
+  } finally {
+    run.dispose();
+  }
+}
