@@ -8,6 +8,7 @@ import { type Annotations, byPosition, type Caption } from '../../src/publish/ca
 import { write } from '../../src/publish/script/script-writer.js';
 import { displayOf, type StepCaption, withDisplay, withFigureLink } from '../../src/scenario/presentation/display.js';
 import type { Position } from '../../src/scenario/presentation/story.js';
+import { isDefaultTitle } from '../../src/scenario/presentation/title.js';
 import { recordedError } from '../../src/scenario/recorded/reasons.js';
 import { RecordedRun } from '../../src/scenario/recorded/recorded-run.js';
 import { captionMoments } from '../../src/store/playback/story.js';
@@ -142,6 +143,24 @@ async function annotatedRecording(
     title: title.trim(),
     addedCaptions: [],
   };
+}
+
+/**
+ * The scenario of a post's run with the user's edits, so that it keeps no title or caption that they have replaced or removed.
+ * The captions get their numbers in that scenario. `null`: the user has edited none of its words.
+ */
+export function withEditedWords(
+  scenario: Scenario,
+  { title, captions, isComplete }: Annotations,
+): { scenario: Scenario; captions: Caption[] } | null {
+  const { script = [] } = scenario;
+  const lines = isComplete ? withReplacedCaptions(script, captions, new Set()) : script;
+  const titled = isDefaultTitle(scenario.title) ? scenario : withTitle(scenario, title);
+  if (titled.title === scenario.title && lines.every(({ caption }, at) => caption === script[at]?.caption)) return null;
+  const kept = captions.filter(({ text }) => text.trim() !== '');
+  const numbers = kept.flatMap(({ replaces }) => replaces ?? []).sort((a, b) => a - b);
+  const renumbered = kept.map((one) => (one.replaces ? { ...one, replaces: numbers.indexOf(one.replaces) + 1 } : one));
+  return { scenario: { ...titled, script: lines }, captions: isComplete ? renumbered : captions };
 }
 
 /** An id that was made of the earlier title follows the new one. */

@@ -344,3 +344,40 @@ test('the labels and notes of a text’s later lines are not published', async (
   expect(valuesIn(choices.display ?? '')).toEqual(['secret1x', 'secret2x']);
   expect(await decode((await publishedTexts(choices)).join(' '))).toEqual([]);
 });
+
+test('the post of a text that was left halfway lists its later captions as unplaced', async () => {
+  using run = await openCluster({ script: TWO_WRITES });
+  run.seek(captionMoments(run)[0]?.step ?? expect.unreachable());
+  const choices = await open(new URL(await postUrl(run, HOME)).hash);
+  expect(choices.annotations).toMatchObject({ captions: [{ text: 'One.' }], unplaced: ['Two.'] });
+  await checkPublished('halfway', choices, ['secret1x']);
+});
+
+test('a title and captions of a script that the user has replaced or removed are not published', async () => {
+  using run = await openCluster({
+    script: 'title secret1x\nservers 3\nelect S1\n> secret2x.\nwrite x = 1\n> secret3x.\ncrash S2\n> Stays.',
+  });
+  captionMoments(run);
+  run.advance(10.5);
+  run.crash(3);
+  run.advance(100);
+  const choices = await open(new URL(await postUrl(run, HOME)).hash);
+  const { annotations } = choices;
+  annotations.title = 'Mine';
+  annotations.captions = annotations.captions
+    .slice(1)
+    .map((one) => ({ ...one, text: one.text.replace(VALUE, 'Rewritten') }));
+  expect(await decode((await publishedTexts(choices)).join(' '))).toEqual([]);
+
+  const { figure, address } = await publish(choices, await build(choices), '');
+  const reopened = at(address);
+  expect((await build(reopened)).script).toBe(figure.script);
+  expect(await withRun({ src: reopened.run?.src }, undefined, (one) => one.traceHash())).toBe(run.traceHash());
+});
+
+test('a recorded run under Text does not name the lines after its figure’s end', async () => {
+  const recorded = await recordFigure({ source: 'servers 3\nelect S1\n> One.\ncrash S2\n> Two.' });
+  const choices = at(`${asText(recorded)}&end=1`);
+  const { script } = (await publish(choices, await build(choices), '')).figure;
+  expect((await withRun({ script }, undefined, displayOf)).causes).toEqual([[0, 'elect', 1]]);
+});

@@ -14,7 +14,7 @@ import { captionMoments, resolveMoment } from '../../src/store/playback/story.js
 import { linkToRun } from '../../src/store/sharing/link-text.js';
 import { lessonFor } from '../../src/store/sources/lessons.js';
 import { isTextFormInPlace, openSource, type Source } from '../../src/store/sources/source.js';
-import { recordingInside, stepInRun, withRun } from './annotated-scenario.js';
+import { recordingInside, stepInRun, withEditedWords, withRun } from './annotated-scenario.js';
 import { addressOf, type BuiltFigure, type Choices, figureOf, sourceOf } from './choices.js';
 import { linkUntilNow, shownRecording } from './run-link.js';
 
@@ -60,17 +60,27 @@ async function playedRun(choices: Choices, figure: BuiltFigure): Promise<Played 
     const cut = moveToCut(cluster, end, annotations.until);
     const until = cut ? cut.step : annotations.until;
     const { headStep } = cluster.frame().header;
-    // The post of a script that was left halfway also lists the captions that it has not reached.
+    // A stored post may list captions of its script that its run does not reach.
     const isReached = ({ replaces, step = 0 }: Caption) => !(replaces && until && step > headStep);
     const captions = annotations.captions.filter((one) => (cut ? isShown(one, cut, cluster) : isReached(one)));
-    const link = await linkUntilNow(cluster, until, src);
+    const recording = shownRecording(cluster, until);
+    // A lesson is recognised by its scenario, whose words are public.
+    const edited = lessonFor(cluster) ? null : withEditedWords(recording.scenario, { ...annotations, captions });
+    const link = await (edited
+      ? linkToRun(JSON.stringify({ ...recording, scenario: edited.scenario }))
+      : linkUntilNow(cluster, until, src));
     // A run that is too long for a link stays in its file.
     const shown = isLink || link.length <= MAX_HASH ? link : src;
     return {
       choices: {
         ...choices,
         run: { ...run, src: shown },
-        annotations: { ...annotations, captions, unplaced: [], ...(until !== undefined && { until }) },
+        annotations: {
+          ...annotations,
+          captions: edited?.captions ?? captions,
+          unplaced: [],
+          ...(until !== undefined && { until }),
+        },
       },
       changesFigure: cut !== null || (!isLink && shown !== src),
     };
@@ -138,14 +148,16 @@ function isShown(caption: Caption, cut: Cut, cluster: Cluster): boolean {
   return step < cut.step || (step === cut.step && !cut.laterTexts.includes(caption.text.trim()));
 }
 
-/** The display data without the labels, notes and captions that `recording` does not reach. Moves the run. */
+/** The display data without the labels, notes, captions and causes that `recording` does not reach. Moves the run. */
 function shownDisplay(cluster: Cluster, recording: string, cut: Cut | null): Display {
-  const { labels = [], highlights = [], captions = [], ...display } = displayOf(cluster);
+  const { labels = [], highlights = [], captions = [], causes, ...display } = displayOf(cluster);
+  const lines = cut ? cluster.linesCarriedOut() : Infinity;
   const count = captionMoments(cluster).filter((one) => !cut || hasReached(cut, one)).length;
   return {
     ...display,
     labels: labels.filter((label) => recording.includes(JSON.stringify(label))),
     highlights: highlights.slice(0, count),
     captions: captions.slice(0, count),
+    ...(causes && { causes: causes.filter(([start]) => start < lines) }),
   };
 }

@@ -38,7 +38,7 @@ const en = {
   place: 'Place',
   unplaced: 'Captions that no longer fit',
   aboutUnplaced:
-    'The run has changed, so the highlighted captions no longer fit. Place each at the step that the preview shows, or remove it.',
+    'The run has changed or ends earlier, so the highlighted captions no longer fit. Place each at the step that the preview shows, or remove it.',
   editRun: 'Edit this run',
   aboutEditRun: 'It opens in the Sandbox. Post it again, and your edits stay.',
   saveScenario: 'Save as scenario',
@@ -166,7 +166,7 @@ const zh: Strings = {
   aboutCaptions: '选中的说明是初始画面。添加或移动说明前，先在预览中找到目标位置。',
   place: '放入',
   unplaced: '与当前运行对不上的说明',
-  aboutUnplaced: '运行已改变，下方标出的说明对不上了。可以把它们放入预览所在的这一步，或者移除。',
+  aboutUnplaced: '运行已改变或提前结束，下方标出的说明对不上了。可以把它们放入预览所在的这一步，或者移除。',
   editRun: '编辑这次运行',
   aboutEditRun: '在沙盒中修改后再放进文章，标题和说明都会保留。',
   saveScenario: '保存为场景',
