@@ -134,6 +134,7 @@ pause S2
 > One message is held, and one is lost.`;
 
 test('every fault of a link', { tags: 'quick' }, () => compare(LINK_FAULTS));
+test('the links of ten servers', () => compare(LINK_FAULTS.replace('servers 6', 'servers 10')));
 test('pre-votes, a quorum of two, and held and lost messages', () => compare(MARKS));
 
 test.for(Array.from({ length: 10 }, (_, i) => i + 1))('the story of seed %i', (seed) => compare(randomStory(seed)));
