@@ -102,8 +102,9 @@ describe('a picture with panels', () => {
 });
 
 test("the manual's Figure 8 has the logs of the paper", async () => {
-  const { blocks } = blocksIn(readFileSync(at('docs/reference/pictures.md'), 'utf8'), 'pictures.md');
-  const [story = '', ending = ''] = blocks.map(({ text }) => text);
+  const { blocks } = blocksIn(readFileSync(at('docs/guide/gallery.md'), 'utf8'), 'gallery.md');
+  const texts = blocks.map(({ text }) => text);
+  const [story = '', ending = ''] = texts.slice(texts.findIndex((text) => text.startsWith('title Figure 8\n')));
   const logsOf = async (text: string, captions: number[]) => {
     const figure = await record(text);
     return captions.flatMap((caption) =>

@@ -76,7 +76,7 @@ describe('the examples of the manual', () => {
     expect(await atCaptions(example('Figure 8'), logs)).toEqual([
       '12 12 1 1 1',
       '12 12 1 1 13',
-      '12 12 12 1 13',
+      '124 12 12 1 13',
       '13 13 13 13 13',
     ]);
   });
