@@ -5,32 +5,52 @@ import { checkLinks } from './links.mjs';
 import { createMarkdown } from './markdown.mjs';
 import { listedPages } from './pages.mjs';
 
-const INDEX = '## Guide\n- [A](guide/a.md): one.\n## Reference\n### Formats\n- [B](reference/b.md): two.\n';
-const FILES = ['docs/README.md', 'docs/guide/a.md', 'docs/reference/b.md'];
-const PAGES = listedPages(INDEX, FILES);
+const FRONT_PAGE = `## Guide
+- [A](guide/a.md): one.
+
+Reference:
+[\`<b>\`](reference/b.md "two.")
+
+## More
+- [Tools](indexes/tools.md): three.
+`;
+const INDEX = '# Tools\n- [E](../course/e.md): four.\n- [Changes](../../CHANGELOG.md): five.\n';
+const FILES = ['README', 'guide/a', 'reference/b', 'indexes/tools', 'course/e'].map((name) => `docs/${name}.md`);
+/** The pages, after `line` is added to the index. */
+const pagesWith = (line: string, files: string[]) =>
+  listedPages((source) => (source === 'docs/README.md' ? FRONT_PAGE : INDEX + line), files);
+const PAGES = pagesWith('', FILES);
 const markdown = createMarkdown(PAGES);
 
 describe('pages', () => {
-  test('have flat addresses', () => {
-    expect(PAGES.map(({ file, part, group }) => [file, part, group])).toEqual([
-      ['index.html', '', ''],
-      ['a.html', 'Guide', ''],
-      ['b.html', 'Reference', 'Formats'],
+  test('have flat addresses, and each index is a part', () => {
+    expect(PAGES.map(({ file, part, kind }) => [file, part, kind])).toEqual([
+      ['index.html', '', 'index'],
+      ['a.html', 'Guide', 'item'],
+      ['b.html', 'Guide', 'reference'],
+      ['tools.html', 'Tools', 'index'],
+      ['e.html', 'Tools', 'item'],
+      ['changelog.html', 'Tools', 'item'],
     ]);
+  });
+
+  test('have the description of their item or of their link', () => {
+    expect(PAGES.slice(1, 3).map(({ description }) => description)).toEqual(['A: one.', '<b>: two.']);
   });
 
   test.for([
     [
-      '- [A](reference/a.md): x',
+      '- [A](../reference/a.md): x',
       'reference/a.md',
       'two pages are named a.html: docs/guide/a.md and docs/reference/a.md',
     ],
+    ['- [A](../guide/a.md): x', 'guide/a.md', 'two pages are named a.html: docs/guide/a.md and docs/guide/a.md'],
     ['', 'course/A.md', 'two pages are named a.html: docs/guide/a.md and docs/course/A.md'],
     ['', 'guide/index.md', 'two pages are named index.html'],
-    ['', 'guide/c.md', 'does not list docs/guide/c.md'],
-    ['- [D](reference/d.md): x', 'reference/c.md', 'lists docs/reference/d.md, which does not exist'],
+    ['', 'guide/c.md', 'nor an index lists docs/guide/c.md'],
+    ['- [D](d.md): x', 'reference/c.md', 'docs/indexes/tools.md lists docs/indexes/d.md, which does not exist'],
   ] as const)('the build refuses the line %j with the file %s', ([line, file, message]) => {
-    expect(() => listedPages(INDEX + line, [...FILES, `docs/${file}`])).toThrow(message);
+    expect(() => pagesWith(line, [...FILES, `docs/${file}`])).toThrow(message);
   });
 });
 

@@ -47,16 +47,16 @@ export default function configure(eleventy) {
 }
 
 /** The guide answers most questions. @type {(page: import('./pages.mjs').ManualPage) => number} */
-function searchWeight({ source, group }) {
-  if (source === 'CHANGELOG.md' || group === 'Contributing') return 0.3;
+function searchWeight({ source, part }) {
+  if (source === 'CHANGELOG.md' || part === 'Contributing') return 0.3;
   if (source.startsWith('docs/generated/') || source === 'docs/course/build-codes.md') return 0.5;
   return source.startsWith('docs/guide/') ? 1.5 : 1;
 }
 
 /** @returns {import('../../../www/docs/search.js').Section[]} */
 const searchEntries = ({ data: { entry }, content }) =>
-  // The first page only lists the others, so its sections would have all words of many questions.
-  sectionsOf(entry.part ? content : '').map(({ level, id, heading, text }) => ({
+  // An index only lists other pages, so its sections would have all words of many questions.
+  sectionsOf(entry.kind === 'index' ? '' : content).map(({ level, id, heading, text }) => ({
     url: level === 1 ? linkTo(entry) : `${linkTo(entry)}#${id}`,
     page: entry.title,
     heading,

@@ -29,7 +29,7 @@ ${siteBar({ root: '../', language: entry.language, current: 'docs' })}
 <button type="button" id="open-search" aria-keyshortcuts="/">Search <kbd aria-hidden="true">/</kbd></button>
 <div id="pages" popover>${navigation(entry, pages)}</div>
 </nav>
-<main id="content">
+<main id="content"${entry.kind === 'index' ? ' class="index"' : ''}>
 ${content}
 </main>
 ${tableOfContents(content, entry.language === 'zh' ? '本页目录' : 'On this page')}
@@ -60,17 +60,19 @@ function figureTags(content) {
 
 /** @param {ManualPage} current @param {ManualPage[]} pages */
 function navigation(current, pages) {
-  const link = (/** @type {ManualPage} */ page) =>
-    `<li><a href="${linkTo(page)}" lang="${page.language}"${page.file === current.file ? ' aria-current="page"' : ''}>${escapeHtml(page.title)}</a></li>`;
-  const groups = (/** @type {ManualPage[]} */ ofPart) =>
-    [...new Set(ofPart.map(({ group }) => group))].map((group) => {
-      const members = ofPart.filter((page) => page.group === group);
-      const label = group && `<p lang="${members[0].language}">${escapeHtml(group)}</p>`;
-      return `${label}<ul>${members.map(link).join('')}</ul>`;
-    });
+  const link = (/** @type {ManualPage} */ page) => {
+    // An index has the title of its part, which stands right above it.
+    const title = page.kind === 'index' && page.part ? 'Overview' : page.title;
+    return `<li><a href="${linkTo(page)}" lang="${page.language}"${page.file === current.file ? ' aria-current="page"' : ''}>${escapeHtml(title)}</a></li>`;
+  };
+  const list = (/** @type {ManualPage[]} */ members) => `<ul>${members.map(link).join('')}</ul>`;
   return [...new Set(pages.map(({ part }) => part))]
     .map((part) => {
-      const lists = groups(pages.filter((page) => page.part === part)).join('');
+      const members = pages.filter((page) => page.part === part);
+      const references = members.filter(({ kind }) => kind === 'reference');
+      const lists =
+        list(members.filter(({ kind }) => kind !== 'reference')) +
+        (references.length > 0 ? `<p>Reference</p>${list(references)}` : '');
       const open = part === OPEN_PART || part === current.part ? ' open' : '';
       return part ? `<details${open}><summary>${escapeHtml(part)}</summary>${lists}</details>` : lists;
     })

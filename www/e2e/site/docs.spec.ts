@@ -18,14 +18,11 @@ const folder = join(dist, 'docs');
 const read = (name: string) => readFileSync(join(folder, name), 'utf8');
 
 test('the manual has a live figure, and its search finds a method', { tags: 'quick' }, async () => {
-  const { page, problems } = await site.visit('docs/');
-  await page.locator('raft-playground').scrollIntoViewIfNeeded();
-  await expect.poll(() => page.locator('raft-playground [part~=node]').count()).toBe(3);
-  await expect
-    .poll(() =>
-      page.locator('raft-playground').evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.cluster),
-    )
-    .toBeNull();
+  const { page, problems } = await site.visit('docs/first-figure.html');
+  const figure = page.locator('raft-playground').first();
+  await figure.scrollIntoViewIfNeeded();
+  await expect.poll(() => figure.locator('[part~=node]').count()).toBe(3);
+  await expect.poll(() => figure.evaluate((node: HTMLElementTagNameMap['raft-playground']) => node.cluster)).toBeNull();
   const fetched = () => page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
   await expect.poll(async () => (await fetched()).filter((name) => name.includes('search'))).toEqual([]);
 
@@ -53,6 +50,16 @@ test.each([
   expect(server && server.y + server.height).toBeLessThan(viewport.height);
   await figures.nth(1).scrollIntoViewIfNeeded();
   await expect.poll(() => figures.nth(1).locator('[part~=caption]').textContent()).toContain('nobody wins term 1');
+});
+
+test('the front page fits two screens of a laptop, and leads to the other pages through an index', async () => {
+  const viewport = { width: 1366, height: 660 };
+  const { page, problems } = await site.visit('docs/', { viewport });
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(2 * viewport.height);
+  await page.getByRole('main').getByRole('link', { name: 'Testing' }).click();
+  await page.getByRole('main').getByRole('link', { name: 'The explorer' }).click();
+  await page.waitForURL(/explorer\.html$/);
+  expect(problems).toEqual([]);
 });
 
 test('the sidebar shows the first part, and opens another part only on its pages', async () => {
