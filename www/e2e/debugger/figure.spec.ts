@@ -203,3 +203,13 @@ test('the element never changes or disposes of that cluster, and says why it can
     ],
   });
 });
+
+test("a figure's own cluster survives `load`, and then belongs to the page", async () => {
+  const { first } = await openOwnPage(await startStaticHost());
+  const found = await first.evaluate(async (figure: RaftPlayground) => {
+    await figure.load('servers 2\nelect S1');
+    const cluster = figure.cluster as Cluster;
+    return [await figure.load(cluster), await figure.load('servers 3'), cluster.view().servers.length];
+  });
+  expect(found).toEqual([true, true, 2]);
+});
