@@ -5,13 +5,13 @@ import { encodeLink } from '../../src/engine/formats/link.js';
 import { can, type Run } from '../../src/engine/run.js';
 import { Cluster, type Scenario, type ScriptStep } from '../../src/engine.js';
 import { type Annotations, byPosition, type Caption } from '../../src/publish/captions/annotations.js';
-import { write } from '../../src/publish/script/script-writer.js';
 import { displayOf, type StepCaption, withDisplay, withFigureLink } from '../../src/scenario/presentation/display.js';
 import type { Position } from '../../src/scenario/presentation/story.js';
 import { isDefaultTitle } from '../../src/scenario/presentation/title.js';
 import { recordedError } from '../../src/scenario/recorded/reasons.js';
 import { RecordedRun } from '../../src/scenario/recorded/recorded-run.js';
 import { captionMoments } from '../../src/store/playback/story.js';
+import { write } from '../../src/store/script/script-writer.js';
 import { openSource, type Source } from '../../src/store/sources/source.js';
 import { shownRecording } from './run-link.js';
 

@@ -2,10 +2,10 @@
 
 import type { RunState } from '../../src/engine/run.js';
 import { Cluster, RaftError } from '../../src/engine.js';
-import { layOut } from '../../src/publish/script/layout-json.js';
 import { isTooLong } from '../../src/store/author-marks.js';
 import { isLoadFailure } from '../../src/store/failure.js';
 import { captionMoments } from '../../src/store/playback/story.js';
+import { layOut } from '../../src/store/script/layout-json.js';
 import { type Scripted, scriptOf, withRun, withTitle } from './annotated-scenario.js';
 import { choicesFor, sourceOf } from './choices.js';
 import { shownRecording } from './run-link.js';

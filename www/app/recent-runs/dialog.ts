@@ -7,6 +7,7 @@ import type { StoredRun } from '../../src/store/session/session.js';
 import { download } from '../../src/util/download.js';
 import { WorkList } from '../work-list.js';
 import css from './dialog.css?inline';
+import { readEntry } from './entry.js';
 import type { OpenFailure, SandboxRuns } from './sandbox-runs.js';
 import { STRINGS, type Strings } from './strings.js';
 import { describeRun, type Summary } from './summary.js';
@@ -83,10 +84,11 @@ class RecentRunsDialog {
     else this.#draw();
   }
 
-  async #saveDraft(run: StoredRun): Promise<void> {
+  async #saveDraft({ recent, recording, marks = [] }: StoredRun): Promise<void> {
     try {
-      const { name, text } = await (await loadModule(import('./draft-file.js'))).draftFile(run);
-      download(new Blob([text], { type: 'application/json' }), name);
+      const { draftFile } = await loadModule(import('../../src/store/script/draft-file.js'));
+      const file = await draftFile(JSON.parse(readEntry(recent).draft ?? '{}'), { saved: recording ?? '', marks });
+      download(file, file.name);
       this.#failure = null;
     } catch (error) {
       this.#failure = isLoadFailure(error) ? 'notLoaded' : 'damaged';

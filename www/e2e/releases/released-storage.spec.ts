@@ -8,7 +8,13 @@ import { position, ready } from '../support/element.js';
 import { useSite } from '../support/harness.js';
 import { saved } from '../support/saving.js';
 import { shownMoments, shownRun } from './released-shown.js';
-import { type MembershipChange, type MembershipFixture, storageOf, visitWithStorage } from './released-storage.js';
+import {
+  type MembershipChange,
+  type MembershipFixture,
+  openWithStorage,
+  storageOf,
+  visitWithStorage,
+} from './released-storage.js';
 
 const site = useSite();
 
@@ -166,6 +172,35 @@ test.for(['marks', 'draft', 'text'])(
     expect(problems).toEqual([]);
   },
 );
+
+test.for(['marks', 'draft', 'text'])('in an element with `keep`, Share saves the %s of that tab', async (kind) => {
+  const file = `storage-author-${kind}.json`;
+  const { run, caption } = JSON.parse(fixture('5e88aa8a', file)).expected;
+  const page = await openWithStorage(site, '5e88aa8a', 'same tab', file);
+  const body = `<script type="module" src="raft-playground.js"></script>
+    <raft-playground controls="full" keep servers="3" seed="1"></raft-playground>`;
+  await page.route(site.url, (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto(site.url);
+  await expect.poll(() => shownRun(page)).toEqual(run);
+  await page.getByRole('button', { name: 'Write', exact: true }).click();
+  await page.reload();
+  await page.getByRole('button', { name: 'Share' }).click();
+  const { bytes } = await saved(page.getByRole('button', { name: 'Save the draft' }));
+  expect(String(bytes)).toContain(caption);
+  expect(String(bytes).startsWith('// Typed in the editor.')).toBe(kind === 'text');
+});
+
+test('a challenge whose solution was shown in 0.2.0 is solved with help', async () => {
+  const { challenge } = storageOf('5e88aa8a').expected.attempt;
+  const { page, problems } = await visitWithStorage(site, '5e88aa8a', `challenges.html#challenge=${challenge}`);
+  const play = 'Let it play';
+  const losesWrite = ['Cut S1–S3', 'Client a writes x = 1', play, 'Crash S1', 'Time out S3', play, play];
+  for (const name of [...losesWrite, 'Client b reads x', play])
+    await page.getByRole('button', { name, exact: true }).first().click();
+  await page.getByRole('link', { name: 'All challenges' }).click();
+  await page.locator(`[data-challenge="${challenge}"]`, { hasText: 'Solved with help' }).waitFor();
+  expect(problems).toEqual([]);
+});
 
 /** The configuration of the leader, or `null` while there is none or it is joint. */
 const shownMembers = (page: Page) =>

@@ -62,23 +62,33 @@ interface StorageFixture extends SavedContents {
   };
 }
 
+type Tab = 'new tab' | 'same tab';
+
 const FILE = 'browser-storage.json';
 const SESSIONS_DATABASE = 'raft-playground';
 const HOUR_MS = 3_600_000;
 
 export const storageOf = (release: Release): StorageFixture => JSON.parse(fixture(release, FILE));
 
-/**
- * Opens a page an hour after the release stored its work, so that nothing has expired. A new tab gets no sessions,
- * because an import from them would hide an unreadable list.
- */
+/** Opens a page of the site with that storage. */
 export async function visitWithStorage(
   site: Site,
   release: Release,
   path: string,
-  tab: 'new tab' | 'same tab' = 'new tab',
+  tab: Tab = 'new tab',
   file = FILE,
 ): Promise<Visit> {
+  const page = await openWithStorage(site, release, tab, file);
+  const problems = watch(page, new URL(site.url).origin);
+  await page.goto(site.url + path);
+  return { page, problems };
+}
+
+/**
+ * Opens an empty page an hour after the release stored its work, so that nothing has expired. A new tab gets no sessions,
+ * because an import from them would hide an unreadable list.
+ */
+export async function openWithStorage(site: Site, release: Release, tab: Tab, file: string): Promise<Page> {
   const stored = fixture(release, file);
   const [from, to] = [new URL(JSON.parse(stored).site), new URL(site.url)];
   // A key has the page's path between spaces, or is that path.
@@ -99,9 +109,7 @@ export async function visitWithStorage(
   await page.goto(empty);
   await page.unroute(empty);
   await fill(page, tab === 'same tab' ? { local, session, databases } : lists);
-  const problems = watch(page, to.origin);
-  await page.goto(site.url + path);
-  return { page, problems };
+  return page;
 }
 
 /** IndexedDB can hold `undefined`, which the fixture writes as "$undefined". */

@@ -89,6 +89,20 @@ export const mount: Mount = (context) => {
     return t.share.saved(name);
   }
 
+  const marksOf = (cluster: Cluster) => store.liveStore.storedMarks.get(cluster) ?? [];
+
+  function hasDraft(cluster: Cluster): boolean {
+    const { recent, sessions } = store.liveStore.stack;
+    return !recent && Boolean(sessions?.draft ?? marksOf(cluster).length);
+  }
+
+  async function saveDraft(cluster: Cluster): Promise<string> {
+    const take = { saved: cluster.pack(), marks: marksOf(cluster) };
+    const { draftFile } = await loadModule(import('../../store/script/draft-file.js'));
+    const file = await draftFile(store.liveStore.stack.sessions?.draft ?? {}, take);
+    return save(file, file.name);
+  }
+
   async function exportFile(cluster: Cluster, format: ExportFormat): Promise<string> {
     // Named first, because another run may be shown by the time the file is ready.
     const name = fileName(cluster.experiment.id, store.summary.rulesOff.length > 0, ENDINGS[format]);
@@ -115,6 +129,8 @@ export const mount: Mount = (context) => {
         return t.share.embedCopied;
       case 'recording':
         return save(recording(cluster), recordingName(cluster));
+      case 'draft':
+        return saveDraft(cluster);
       case 'drag':
         dragOut(command.data, recording(cluster), recordingName(cluster));
         return '';
@@ -136,6 +152,7 @@ export const mount: Mount = (context) => {
         embed,
         builder,
         isOnSite: link !== null && isThisPage(link),
+        hasDraft: hasDraft(cluster),
         formats: EXPORT_FORMATS,
         making: exporting,
         modified: rulesOff.length > 0 ? t.modified(rulesOff.length) : '',

@@ -23,6 +23,8 @@ export interface ShareState {
   builder: string | null;
   /** The element is the site's Sandbox. On any other page, the Embed page opens in a new tab. */
   isOnSite: boolean;
+  /** An earlier release has stored the draft of a scenario, and no list of recent runs offers it. */
+  hasDraft: boolean;
   formats: readonly ExportFormat[];
   /** The export that is in progress. */
   making: ExportFormat | null;
@@ -48,6 +50,7 @@ export class ShareView extends PanelView {
           <div class="share-row">
             <button type="button" data-do="save-recording" draggable="true" @dragstart=${this.#onDrag} @click=${() => this.emit('share', { do: 'recording' })}>${words.saveRecording}</button>
             <button type="button" class="ghost" data-do="open-file" title=${words.openText} @click=${() => this.root.querySelector<HTMLInputElement>('input[type="file"]')?.click()}>${words.openFile}</button>
+            ${state.hasDraft ? html`<button type="button" class="ghost" @click=${() => this.emit('share', { do: 'draft' })}>${words.saveDraft}</button>` : nothing}
             <input type="file" hidden aria-label=${words.openFile} @change=${this.#onFile} />
           </div>
           <p class="quiet">${words.recordingText}</p>

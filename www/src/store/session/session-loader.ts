@@ -57,6 +57,10 @@ export class SessionLoader {
     this.#runs = runs;
   }
 
+  get draft(): StoredDraft | null {
+    return this.#draft;
+  }
+
   /** Resolves to whether the session stored under `name` is shown. */
   async open(name: string, source: Source, request: RequestToken): Promise<boolean> {
     try {

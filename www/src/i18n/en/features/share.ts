@@ -20,6 +20,7 @@ export const share = {
   post: 'Put this run in a post',
   postText: 'A figure of the run up to this step, with captions that you can edit.',
   saveRecording: 'Save recording',
+  saveDraft: 'Save the draft',
   recordingText: 'A file with the whole run and all its branches, to reopen here.',
   exports: 'Exports for other tools',
   formats: {

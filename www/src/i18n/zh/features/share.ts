@@ -18,6 +18,7 @@ export const share: PanelWords['share'] = {
   post: '把这次运行放进文章',
   postText: '生成截至当前这一步的交互图，附带可编辑的说明。',
   saveRecording: '保存录制文件',
+  saveDraft: '保存草稿',
   recordingText: '包含完整的运行及所有分支，可在这里重新打开。',
   exports: '导出到其他工具',
   formats: {

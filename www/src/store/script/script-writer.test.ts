@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { MAX_LINES } from '../../engine/argument-checks.js';
 import { Cluster, type Scenario } from '../../engine.js';
-import { type AuthorMark, isTooLong } from '../../store/author-marks.js';
-import { BranchBook } from '../../store/runs/branches.js';
-import { UndoStack } from '../../store/runs/undo-stack.js';
+import { type AuthorMark, isTooLong } from '../author-marks.js';
+import { BranchBook } from '../runs/branches.js';
+import { UndoStack } from '../runs/undo-stack.js';
 import { write } from './script-writer.js';
 
 /** The scenario of what was done, without lines that only wait or speak: these are steps, too, and would shift all others. */

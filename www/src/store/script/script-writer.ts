@@ -10,7 +10,7 @@ import {
   readSavedRun,
   type Take,
   timeOf,
-} from '../../store/author-marks.js';
+} from '../author-marks.js';
 import { findDivergence } from './divergence.js';
 
 /** The resolution of simulated time. */

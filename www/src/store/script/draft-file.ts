@@ -1,19 +1,17 @@
 // The scenario that a user was writing in the Author tab of release 0.2.0 or earlier, as a file. This reads stored data.
 
-import type { Scenario, ScriptStep, Words } from '../../src/analysis/index.js';
-import { layOut } from '../../src/publish/script/layout-json.js';
-import { write } from '../../src/publish/script/script-writer.js';
-import type { StoredRun } from '../../src/store/session/session.js';
-import { fileName } from '../../src/util/file-name.js';
-import { readEntry } from './entry.js';
+import type { Scenario, ScriptStep, Words } from '../../analysis/index.js';
+import { fileName } from '../../util/file-name.js';
+import type { Take } from '../author-marks.js';
+import type { StoredDraft } from '../session/session.js';
+import { layOut } from './layout-json.js';
+import { write } from './script-writer.js';
 
 /** Has the typed text, or else the draft, or else the run with its marks. Throws if that is damaged. */
-export async function draftFile({ recent, recording, marks = [] }: StoredRun): Promise<{ name: string; text: string }> {
-  const { draft, text }: { draft?: Scenario; text?: string } = JSON.parse(readEntry(recent).draft ?? '{}');
-  const name = fileName(draft?.id ?? 'draft', false, 'json');
-  if (text?.trim()) return { name, text };
-  const scenario = draft ?? (await write({ saved: recording ?? '', marks })).scenario;
-  return { name, text: `${layOut(withoutBlanks(scenario))}\n` };
+export async function draftFile(stored: StoredDraft, take: Take): Promise<File> {
+  const { draft, text } = stored as { draft?: Scenario; text?: string };
+  const json = text?.trim() ? text : `${layOut(withoutBlanks(draft ?? (await write(take)).scenario))}\n`;
+  return new File([json], fileName(draft?.id ?? 'draft', false, 'json'), { type: 'application/json' });
 }
 
 /** A draft may have fields that were left empty, which the engine refuses. */
