@@ -1,6 +1,7 @@
 // The possible positions of a server's caption. The role goes next to the server, and each detail next to the role.
 
 import { type Geometry, lineHeight, serverPosition } from '../geometry/geometry.js';
+import { distance } from '../geometry/walls.js';
 import { type Box, IMPORTANCE, type Label, type Placement, type Spot } from './placement.js';
 import { besideServer, insideView, type Measure, sizeOf } from './spots.js';
 
@@ -24,6 +25,8 @@ export function layOutCaption(
   const roleKey = `role ${id}`;
   const keys = parts.map((_, i) => `detail ${id} ${i}`);
   const boxOf = (text: string, isBold?: boolean) => ({ ...sizeOf(measure, text, font, isBold), lines: [text] });
+  const isNearest = (box: Box) =>
+    [...geometry.places.values()].every((other) => distance(box, other) >= distance(box, place));
 
   function* roleSpots(): Generator<Spot> {
     const size = boxOf(role, true);
@@ -37,7 +40,11 @@ export function layOutCaption(
     yield* besideServer(place, size, geometry);
   }
 
-  function* partSpots({ texts, isBold }: CaptionPart, i: number, placed: Placement): Generator<Spot | null> {
+  function* partSpots(
+    { texts, isBold, importance }: CaptionPart,
+    i: number,
+    placed: Placement,
+  ): Generator<Spot | null> {
     const [head, ...earlier] = [roleKey, ...keys.slice(0, i)].flatMap((key) => placed.get(key)?.spot[0] ?? []);
     if (!head) return;
     const last = earlier.at(-1) ?? head;
@@ -51,10 +58,15 @@ export function layOutCaption(
         const box = boxOf(side > 0 ? `· ${text}` : `${text} ·`, isBold);
         return [{ ...box, x: x + (side * (width + box.width)) / 2, y }];
       };
-      if (lines === 1) yield inLine(last, 1);
+      // A line of several details can reach a neighbour, and would seem to describe that. Only a required detail goes there.
+      const afterLast = (side: number): Spot | null => {
+        const spot = inLine(last, side);
+        return last === head || importance > IMPORTANCE.detail || isNearest(spot[0]) ? spot : null;
+      };
+      if (lines === 1) yield afterLast(1);
       yield stacked(head);
       yield* [stacked(last), stacked(head, 1), stacked(head, -1)];
-      for (const box of [last, head]) yield* [inLine(box, 1), inLine(box, -1)];
+      yield* [afterLast(1), afterLast(-1), inLine(head, 1), inLine(head, -1)];
       yield* besideServer(place, size, geometry);
     }
   }
