@@ -56,7 +56,7 @@ export function listedPages(read, files) {
   function addPagesOf(index, part) {
     for (const line of read(index).replaceAll('`', '').split(/\r?\n/)) {
       if (line.startsWith('## ')) part = line.slice('## '.length);
-      const [, title, path, about] = ITEM.exec(line) ?? REFERENCE.exec(line) ?? [];
+      const [, title = '', path, about] = ITEM.exec(line) ?? REFERENCE.exec(line) ?? [];
       if (!path) continue;
       const source = posix.join(posix.dirname(index), path);
       if (!(source.startsWith('docs/') ? files.includes(source) : existsSync(at(source))))
