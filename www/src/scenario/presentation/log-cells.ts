@@ -150,7 +150,7 @@ function cellAt(row: LogRow, reference: LogRow, index: number): Cell {
     ...place,
     entry,
     committed: row.committed.has(index),
-    known: index <= row.commitIndex,
+    known: row.committed.has(index) && index <= row.commitIndex,
     applied: index <= row.lastApplied,
     durable: index <= row.durableIndex,
     isKept: index <= row.log.lastIncludedIndex,

@@ -89,8 +89,8 @@ export function copiesFacts(run: Run, at: Pointer): CopiesFacts | null {
   // Of the last entry in a snapshot, only the term is known.
   const wanted = entry ?? { index, term };
   const gone = holding(run, owner.id, wanted) === 'no' ? { replacedBy: currentTerm ?? null } : null;
-  const isKnown = !gone && index <= Math.max(owner.commitIndex, owner.lastIncludedIndex);
   const history = entryHistory(run);
+  const isKnown = !gone && index <= Math.max(history.knownCommit(owner.id), owner.lastIncludedIndex);
   const isCommitted = isKnown || (entry !== undefined && history.isCommitted(owner.id, entry));
   const commit = !isKnown && entry ? history.commitOf(owner.id, entry) : undefined;
 

@@ -92,13 +92,13 @@ function termsOf(run: RunState, server: number, held: Span): (Span & Terms)[] {
 /** The index up to which some server has committed these entries. Without Log Matching it may be too low, but never too high. */
 function lastCommitted({ run, read }: OverviewSource, { id, commitIndex }: LogRow, held: Span): number {
   const last = lastOf(held);
-  let known = Math.max(held.first - 1, commitIndex);
-  if (known >= last) return last;
   const committedIn = (span: Span) => read(span).rows.find((row) => row.id === id)?.committed;
-  if (hasLogMatching(run)) {
-    const isPending = (index: number) => !committedIn({ first: index, count: 1 })?.has(index);
-    return isPending(last) ? bisect(known + 1, last, isPending) - 1 : last;
-  }
+  const isPending = (index: number) => !committedIn({ first: index, count: 1 })?.has(index);
+  let known = Math.max(held.first - 1, Math.min(commitIndex, last));
+  if (hasLogMatching(run)) return known < last && isPending(last) ? bisect(known + 1, last, isPending) - 1 : last;
+  // The commitIndex may cover entries that have replaced committed ones.
+  if (known >= held.first && isPending(known)) return bisect(held.first, known, isPending) - 1;
+  if (known >= last) return last;
   const committed = committedIn({ first: known + 1, count: Math.min(MAX_SCAN, last - known) });
   while (committed?.has(known + 1)) known++;
   return known;
