@@ -96,9 +96,4 @@ jobs:
           cache: false
       - if: matrix.group == 'fuzz'
         run: cargo install --locked cargo-fuzz --version '~0.13'
-      # The current Astro does not run on the oldest Node that this project supports.
-      - if: matrix.group == 'generators'
-        uses: actions/setup-node@v7
-        with:
-          node-version: 24
       - run: npm run test:nightly -- ${{ matrix.group }}

@@ -79,12 +79,7 @@ export interface InstallSnapshotReply extends OwnFields {
 
 /** `term` is the sender's `currentTerm`. */
 export type Message =
-  | RequestVote
-  | RequestVoteReply
-  | AppendEntries
-  | AppendEntriesReply
-  | InstallSnapshot
-  | InstallSnapshotReply;
+  RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply | InstallSnapshot | InstallSnapshotReply;
 
 /** A node's only access to the outside. Its effects happen in call order. */
 export interface Context {

@@ -54,7 +54,7 @@ export const scriptTrial = (test: ScriptedTest, stage: Stage): Trial => ({
 
 /** The runs of a scripted test: the first, and an adapted one after each that ends at an obstacle. */
 export function* runAdapting(program: Program, first: Trial): Generator<Result> {
-  for (let trial: Trial | undefined = first; trial; ) {
+  for (let trial: Trial | undefined = first; trial;) {
     const result: Result = runTrial(program, trial, planOf(trial));
     yield result;
     trial = result.obstacle && adapt(trial, result.obstacle);

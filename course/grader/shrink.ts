@@ -51,7 +51,7 @@ function reduce(program: Program, failing: Trial, code: string, plan: Plan): Tri
 
   const removeActions = () => {
     for (let size = best.actions.length; size >= 1; size = size > 4 ? Math.ceil(size / 2) : size - 1)
-      for (let at = 0; at < best.actions.length; ) {
+      for (let at = 0; at < best.actions.length;) {
         const spanMs = timeOf(at + size) - timeOf(at);
         if (!attempt(without(at, size, 0)) && !(spanMs > 0 && attempt(without(at, size, spanMs))))
           at += size > 3 ? size : 1;
@@ -71,7 +71,7 @@ function reduce(program: Program, failing: Trial, code: string, plan: Plan): Tri
   const nameServers = () => attempt({}) && attempt({ actions: performed.slice(0, best.actions.length) });
 
   if (!attempt({})) return failing;
-  for (let count = Infinity; best.actions.length < count; ) {
+  for (let count = Infinity; best.actions.length < count;) {
     count = best.actions.length;
     removeActions();
     shortenWaits();

@@ -13,7 +13,7 @@ export async function traceScript(json: string, key: string, log: (text: string)
   const opened = await openRun(scenario);
   const { script = [] } = scenario;
   let shown: string[] = [];
-  for (let done = 0; done < script.length && opened.run.step < 100_000 && opened.run.stepOnce(); ) {
+  for (let done = 0; done < script.length && opened.run.step < 100_000 && opened.run.stepOnce();) {
     if (opened.linesCarriedOut() === done) continue;
     done = opened.linesCarriedOut();
     const state = opened.state().split('\n');

@@ -10,14 +10,14 @@ import { main, together } from './build/step.mjs';
 import { buildDebugModule, buildWasm, DEBUG, MODULES } from './build/wasm.mjs';
 
 main(async () => {
-  const toolchain = await setUp({ quick: true });
+  await setUp({ quick: true });
   await buildFonts();
 
   /** @param {() => boolean} isOutdated */
   async function build(isOutdated) {
     try {
-      await buildWasm(toolchain, { quick: true, withoutDebug: true });
-      if (!isOutdated()) await together(tryEngine, () => buildDebugModule(toolchain, true));
+      await buildWasm({ quick: true, withoutDebug: true });
+      if (!isOutdated()) await together(tryEngine, () => buildDebugModule(true));
     } finally {
       // The compiler may have read a later source than the one that a stamp names.
       if (isOutdated()) for (const { name } of [...MODULES, DEBUG]) forget(name);

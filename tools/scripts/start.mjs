@@ -14,8 +14,8 @@ import { buildDebugModule, buildDwarfModule, DWARF_FOLDER, isDebugModuleCurrent 
 const port = Number(process.env.PORT ?? 4173);
 
 main(async () => {
-  const toolchain = await setUp({ quick: true, withoutDebug: true });
-  const debugEngine = isDebugModuleCurrent(toolchain, true) ? null : new LateDebugEngine();
+  await setUp({ quick: true, withoutDebug: true });
+  const debugEngine = isDebugModuleCurrent(true) ? null : new LateDebugEngine();
   const dwarfEngine = process.argv.includes('--dwarf') ? new DwarfEngine() : null;
   debugEngine?.writePlaceholders();
   const manual = new LateManual();
@@ -38,8 +38,8 @@ main(async () => {
   await manual.complete(completeSite);
   // Only the commands need the package, so the site is served even if this fails.
   await buildPackage().catch((error) => console.error(explanation(error)));
-  if (debugEngine) await addToSite(() => debugEngine.complete(() => buildDebugModule(toolchain, true)));
+  if (debugEngine) await addToSite(() => debugEngine.complete(() => buildDebugModule(true)));
   // This builds nothing, but prints the line that the README tells readers to wait for.
-  else await buildDebugModule(toolchain, true);
-  await dwarfEngine?.complete(() => buildDwarfModule(toolchain), DWARF_FOLDER);
+  else await buildDebugModule(true);
+  await dwarfEngine?.complete(buildDwarfModule, DWARF_FOLDER);
 });

@@ -14,7 +14,7 @@ import { ensureRustComponents, requireNode, requireRust, requireUnix } from './b
 import { buildSite } from './build/site.mjs';
 import { explanation, together } from './build/step.mjs';
 import { buildWasm, fetchCrates } from './build/wasm.mjs';
-import { wasmToolchain } from './build/wasm-toolchain.mjs';
+import { ensureWasmTarget } from './build/wasm-target.mjs';
 import {
   BASIC_CRATE,
   basicBrowserTests,
@@ -42,18 +42,15 @@ const wanted = (...groups) => groups.some((group) => chosen.includes(group));
 
 const tally = new Tally();
 
-/** @typedef {import('./build/wasm-toolchain.mjs').WasmToolchain} WasmToolchain */
-
-/** @param {WasmToolchain} toolchain */
-async function lint(toolchain) {
+async function lint() {
   await tally.check('Cargo.lock is up to date', rust.lockFile);
   await tally.check('cargo fmt', rust.format);
   await tally.check('biome', web.lint);
   if (supportedGo()) await tally.check('gofmt', goFormat);
   await tally.check('clippy', () => rust.clippyHost(full));
   await tally.check('clippy for xtask', rust.clippyXtask);
-  await tally.check('the engine with the features that ship', () => rust.checkShippedFeatures(toolchain));
-  await tally.check('clippy for wasm', () => rust.clippyWasm(toolchain));
+  await tally.check('the engine with the features that ship', rust.checkShippedFeatures);
+  await tally.check('clippy for wasm', rust.clippyWasm);
   if (full) await tally.check('clippy for the peer of the checker', rust.lintBenchmarkPeer);
 }
 
@@ -88,8 +85,7 @@ async function browsers() {
   }
 }
 
-/** @param {WasmToolchain} toolchain */
-async function basicChecks(toolchain) {
+async function basicChecks() {
   await together(
     async () => {
       await tally.check('tests of raft-core', () => rust.tests(false, BASIC_CRATE));
@@ -98,7 +94,7 @@ async function basicChecks(toolchain) {
     },
     async () => {
       await installPackages();
-      await buildWasm(toolchain, { quick: true });
+      await buildWasm({ quick: true });
       await buildSite().then(buildPackage);
       await tally.check('unit tests', basicUnitTests);
     },
@@ -110,8 +106,7 @@ async function basicChecks(toolchain) {
   );
 }
 
-/** @param {WasmToolchain} toolchain */
-async function groupChecks(toolchain) {
+async function groupChecks() {
   await ensureRustComponents();
   const needsBrowser = wanted('e2e', 'package', 'firefox');
   // Compilers and bundlers often keep only one core busy, so two lines of work run side by side.
@@ -119,13 +114,13 @@ async function groupChecks(toolchain) {
     async () => wanted('rust') && native(),
     async () => {
       await installPackages();
-      if (wanted('web', 'slow-unit') || needsBrowser) await buildWasm(toolchain, { quick: !full });
+      if (wanted('web', 'slow-unit') || needsBrowser) await buildWasm({ quick: !full });
       if (needsBrowser) await buildSite().then(buildPackage);
       if (wanted('web')) await scripts();
       if (wanted('web') ? isRest : wanted('slow-unit'))
         await tally.check('slow unit tests', () => web.slowUnitTests(full));
       // Last, since clippy would wait for the lock that the build of the Rust tests holds.
-      if (wanted('lint')) await lint(toolchain);
+      if (wanted('lint')) await lint();
     },
   );
   if (needsBrowser) await browsers();
@@ -137,9 +132,9 @@ async function checks() {
   requireUnix();
   requireNode();
   await requireRust();
-  const toolchain = await wasmToolchain();
+  await ensureWasmTarget();
   await fetchCrates();
-  await (isBasic ? basicChecks : groupChecks)(toolchain);
+  await (isBasic ? basicChecks : groupChecks)();
 }
 
 const unknown = chosen.filter((group) => !GROUPS.includes(group));

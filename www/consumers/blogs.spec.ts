@@ -193,7 +193,7 @@ theme: { name: material, font: false, features: [navigation.instant], palette: $
   });
 
   test('Docusaurus', async () => {
-    const react = ['react@19.2.9', 'react-dom@19.2.9', '@mdx-js/react@3.1.1'];
+    const react = ['react@19.3.1', 'react-dom@19.3.1', '@mdx-js/react@3.2.1'];
     const project = await Project.with(
       ['@docusaurus/core@3.10.2', '@docusaurus/preset-classic@3.10.2', ...react],
       'docusaurus',
@@ -219,8 +219,7 @@ theme: { name: material, font: false, features: [navigation.instant], palette: $
   });
 
   test('Astro, with its client-side router', async () => {
-    const project = await Project.with(['astro@7.5.3']);
-    await project.useNode24();
+    const project = await Project.with(['astro@7.5.8']);
     const { post } = await followSteps(project, 'Astro', '/blog');
     const pageWith = (link: string) => `---
 import { ClientRouter } from 'astro:transitions';

@@ -32,7 +32,7 @@ test('Vite 8: dev and build', () => expectViteToWork('8.3.8'));
 test('Vite 7: dev and build', () => expectViteToWork('7.3.8'));
 
 test('webpack 5', async () => {
-  const project = await Project.with(['webpack@5.114.3', 'webpack-cli@6.0.1'], 'page');
+  const project = await Project.with(['webpack@5.114.6', 'webpack-cli@8.1.2'], 'page');
   for (const mode of ['development', 'production']) {
     const output = await project.tool('webpack', './main.js', '--mode', mode, '--output-path', mode);
     expect(output).not.toContain('Critical dependency');
@@ -48,7 +48,7 @@ test('esbuild: one classic script, split modules, and a bundle for Node', async 
   await expectAppToWork(await serve(await addPage(project, 'classic', 'text/javascript')));
   await bundle('--outdir=split', '--format=esm', '--splitting', '--minify');
   await expectAppToWork(await serve(await addPage(project, 'split', 'module')));
-  await bundle('--outfile=server.cjs', '--platform=node', '--target=node20');
+  await bundle('--outfile=server.cjs', '--platform=node', '--target=node26');
   const code = "require('./server.cjs'); useLibrary().then(({ verdict }) => console.log(verdict))";
   await expect(project.run(process.execPath, ['--input-type=commonjs', '--eval', code])).resolves.toBe('violated\n');
 });
@@ -74,7 +74,7 @@ test('Astro: dev and build', async () => {
 });
 
 test('in a production build of Vite, Debug this names the missing file, and then shows the line', async () => {
-  const project = await Project.with(['vite@8.3.8'], 'page');
+  const project = await Project.with(['vite@8.4.6'], 'page');
   const figure = '<raft-playground debug start="1" source="servers 3\nelect S2\n> S2 wins."></raft-playground>';
   const tag = '<meta name="raft-playground-debug-wasm" content="debug/raft_debug_bg.wasm">';
   const html = await readFile(project.at('index.html'), 'utf8');

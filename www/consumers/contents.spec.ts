@@ -111,15 +111,15 @@ describe('installed', () => {
   });
 });
 
-test.for(['5.9.3', '7.0.2'])('strict TypeScript %s accepts correct use, and refuses wrong use', async (version) => {
-  const typed = ['@types/react@19.3.4', '@types/markdown-it@14.2.0', 'unified@11.0.5'];
+test.for(['5.9.3', '7.1.2'])('strict TypeScript %s accepts correct use, and refuses wrong use', async (version) => {
+  const typed = ['@types/react@19.3.5', 'markdown-it@15.3.0', 'unified@11.0.6'];
   const project = await Project.with([`typescript@${version}`, ...typed], 'typescript');
   await expect(project.tool('tsc')).resolves.toBe('');
   await expect(project.tool('tsc', '--module', 'preserve', '--moduleResolution', 'bundler')).resolves.toBe('');
 });
 
 test('publint and arethetypeswrong find nothing', async () => {
-  const project = await Project.with(['publint@0.3.25', '@arethetypeswrong/cli@0.18.5']);
+  const project = await Project.with(['publint@0.3.25', '@arethetypeswrong/cli@0.18.6']);
   await expect(project.tool('publint', inject('tarball'), '--strict')).resolves.toContain('All good');
   const files = ['raft_node_bg.wasm', 'raft_wasm_bg.wasm', 'raft_workshop_bg.wasm', 'raft-playground.css'];
   const report = await project.tool(

@@ -14,12 +14,12 @@ declare global {
 }
 
 const TOOLS = [
-  'react@19.2.9',
-  'react-dom@19.2.9',
-  'preact@10.29.8',
+  'react@19.3.1',
+  'react-dom@19.3.1',
+  'preact@11.3.0',
   'vue@3.5.49',
-  'svelte@5.65.0',
-  '@mdx-js/mdx@3.1.1',
+  'svelte@5.66.0',
+  '@mdx-js/mdx@3.2.1',
   'esbuild@0.28.2',
 ];
 const SOURCE = 'servers 3\nelect S1\n> One.\ncrash S1\nelect S2\n> Two.';

@@ -163,7 +163,7 @@ test('Astro without the plugin, with its client-side router', { tags: 'nightly' 
 });
 
 test('React: hydration with the scan off, and navigation with the scan on or off', { tags: 'nightly' }, async () => {
-  const project = await Project.with(['react@19.2.0', 'react-dom@19.2.0', 'esbuild@0.28.2'], 'hydrated');
+  const project = await Project.with(['react@19.3.1', 'react-dom@19.3.1', 'esbuild@0.28.2'], 'hydrated');
   const [meta, component] = recipe('Sites that hydrate');
   await write(project, { 'fences.js': component });
   await project.tool(
@@ -262,8 +262,7 @@ describe('one post, built and then baked', { tags: 'nightly' }, () => {
   });
 
   test('Astro, which needs its setting', async () => {
-    const project = await Project.with(['astro@7.5.3']);
-    await project.useNode24();
+    const project = await Project.with(['astro@7.5.8']);
     await write(project, { 'src/pages/one.md': BAKED_POST });
     await project.tool('astro', 'build');
     await expect(project.tool('raft-playground', 'bake', 'dist')).resolves.toMatch(/warning: .*excludeLangs/);

@@ -8,7 +8,7 @@ import { replay } from '../../course/grader/replay.js';
 import { at } from '../../tools/scripts/build/paths.mjs';
 import { isNewerRust } from '../../tools/scripts/build/prerequisites.mjs';
 import { ask } from '../../tools/scripts/build/run.mjs';
-import { TRIPLE, wasmToolchain } from '../../tools/scripts/build/wasm-toolchain.mjs';
+import { ensureWasmTarget } from '../../tools/scripts/build/wasm-target.mjs';
 import { readFailureFile } from '../app/grader/read-failure-file.js';
 import { Project } from './support/project.js';
 
@@ -122,17 +122,11 @@ describe.each<Language>([
   },
 ])('in $name', ({ name, node, tags, lint, bugs }) => {
   test('the starter says what to write, the solution passes, and each bug has its reason', { tags }, async () => {
-    const [given = '', grade = ''] = newProject(name, name);
-    // The machine may build for wasm with Debian's compiler.
-    const rust = name === 'rust' ? await wasmToolchain() : null;
-    const build = rust ? `${given.replace('cargo', rust.cargo)} ${rust.args.join(' ')}` : given;
-    const env = {
-      ...rust?.env,
-      [`CARGO_TARGET_${TRIPLE.toUpperCase().replaceAll('-', '_')}_RUSTFLAGS`]: rust?.rustflags.join(' '),
-    };
+    const [build = '', grade = ''] = newProject(name, name);
+    if (name === 'rust') await ensureWasmTarget();
     const compile = (source: string) => {
       writeFileSync(project.at(name, node), source);
-      const { status, stderr } = sh(name, build, env);
+      const { status, stderr } = sh(name, build);
       expect(status, stderr).toBe(0);
     };
     const reportOf = (stage: number, trials: number) =>

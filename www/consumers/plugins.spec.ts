@@ -9,7 +9,7 @@ import type { RaftPlayground } from '../src/raft-playground.js';
 import { serve, visit } from './support/browser.js';
 import { Project } from './support/project.js';
 
-const REACT = ['react@19.2.9', 'react-dom@19.2.9', '@mdx-js/react@3.1.1'];
+const REACT = ['react@19.3.1', 'react-dom@19.3.1', '@mdx-js/react@3.2.1'];
 const POST = await readFile(join(import.meta.dirname, 'apps/post.md'), 'utf8');
 const SOURCE = /```raft\n(.*?)\n```/s.exec(POST)?.[1] ?? '';
 const CAPTIONS = [...SOURCE.matchAll(/^> (.*)/gm)].map(([, text]) => text);
@@ -17,7 +17,7 @@ const CAPTIONS = [...SOURCE.matchAll(/^> (.*)/gm)].map(([, text]) => text);
 const FRONT_MATTER = '---\ntitle: A post\n---\n\n';
 
 test('Next.js', { tags: 'nightly' }, async () => {
-  const project = await Project.with(['next@16.5.2', '@next/mdx@16.5.2', '@mdx-js/loader@3.1.1', ...REACT], 'next');
+  const project = await Project.with(['next@16.5.3', '@next/mdx@16.5.3', '@mdx-js/loader@3.2.1', ...REACT], 'next');
   await addRecipe(project, 'next.config.mjs', 'app/raft.js');
   // Only its configuration can keep Next.js from looking for updates.
   await rename(project.at('next.config.mjs'), project.at('recipe.mjs'));
@@ -38,10 +38,9 @@ test('Docusaurus', { tags: 'nightly' }, async () => {
 
 test('Astro, with MDX and with plain Markdown', { tags: 'nightly' }, async () => {
   const project = await Project.with(
-    ['astro@7.5.3', '@astrojs/mdx@8.1.6', '@astrojs/markdown-remark@7.3.10'],
+    ['astro@7.5.8', '@astrojs/mdx@8.2.1', '@astrojs/markdown-remark@7.4.0'],
     'astro-mdx',
   );
-  await project.useNode24();
   await addRecipe(project, 'astro.config.mjs', 'src/layouts/Post.astro');
   const post = `---\nlayout: ../layouts/Post.astro\n---\n\n${POST}`;
   await write(project, 'src/pages/plain.md', post);

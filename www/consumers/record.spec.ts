@@ -34,8 +34,8 @@ const RENDER = `
 
 let project: Project;
 beforeAll(async () => {
-  const remark = ['unified@11.0.5', 'remark-parse@11.0.0', 'remark-rehype@11.1.2', 'rehype-stringify@10.0.1'];
-  project = await Project.with(['markdown-it@14.3.4', ...remark]);
+  const remark = ['unified@11.0.6', 'remark-parse@11.0.0', 'remark-rehype@11.1.2', 'rehype-stringify@10.0.1'];
+  project = await Project.with(['markdown-it@15.3.0', ...remark]);
   await writeFile(project.at('write.raft'), TEXT);
 });
 

@@ -6,7 +6,7 @@ runs:
   steps:
     - uses: actions/setup-node@v7
       with:
-        node-version: 20
+        node-version: 26
     - uses: actions/setup-go@v6
       with:
         go-version: '1.26.3'

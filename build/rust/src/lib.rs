@@ -189,7 +189,7 @@ struct Located<'a> {
 }
 
 #[link(wasm_import_module = "raft")]
-extern "C" {
+unsafe extern "C" {
     #[link_name = "read"]
     fn raft_read(pointer: *mut u8);
     #[link_name = "emit"]
@@ -197,7 +197,7 @@ extern "C" {
 }
 
 #[link(wasm_import_module = "wasi_snapshot_preview1")]
-extern "C" {
+unsafe extern "C" {
     fn fd_write(file: u32, ranges: &[usize; 2], count: usize, written: &mut usize) -> u32;
 }
 
@@ -206,7 +206,7 @@ thread_local! {
     static NOW: Cell<f64> = const { Cell::new(0.0) };
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn raft_call_v1(length: usize) {
     let mut bytes = vec![0; length];
     // SAFETY: the host writes exactly `length` bytes.

@@ -29,8 +29,7 @@ const REPLAY_SPAN = 50;
 
 /** Whose moves are shown: the learner's, the solution's, or either of these with the rule on. */
 export type Scene =
-  | { kind: 'own' | 'solution'; attempt: Attempt }
-  | (Replay & { kind: 'replay'; attempt: Attempt; of: Scene });
+  { kind: 'own' | 'solution'; attempt: Attempt } | (Replay & { kind: 'replay'; attempt: Attempt; of: Scene });
 
 interface State {
   scene: Scene;

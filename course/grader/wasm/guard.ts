@@ -65,7 +65,7 @@ interface Checks {
 /** `bytes` must be a valid module that has exports and imports no global. */
 export function guard(bytes: Uint8Array, fuel: number, maxPages: number, bulkBytes: number): Uint8Array<ArrayBuffer> {
   const sections: { id: number; body: Uint8Array }[] = [];
-  for (const reader = new Reader(bytes.subarray(8)); !reader.isDone; )
+  for (const reader = new Reader(bytes.subarray(8)); !reader.isDone;)
     sections.push({ id: reader.byte(), body: reader.sized() });
   if (!sections.some(({ id }) => id === GLOBALS))
     sections.splice(

@@ -71,5 +71,5 @@ fn the_canonical_form_has_no_late_replies() {
         node.forget_history();
         node
     });
-    assert!(with == without);
+    assert_eq!(with, without);
 }

@@ -1,6 +1,5 @@
 //! A compact binary encoding for values that are kept in memory.
 
-use postcard::ser_flavors::Flavor;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -18,7 +17,7 @@ pub trait Packed: Clone {
 
 /// Appends the encoding of any serialisable value.
 pub(crate) fn pack_any(value: &impl Serialize, bytes: &mut Vec<u8>) {
-    postcard::serialize_with_flavor(value, Bytes(bytes)).expect("a vector takes every byte");
+    postcard::to_extend(value, bytes).expect("a vector takes every byte");
 }
 
 /// Decodes what [`pack_any`] appended.
@@ -49,22 +48,4 @@ pub(crate) fn pull(bytes: &mut &[u8]) -> u64 {
         }
     }
     number
-}
-
-/// Where packed bytes go.
-struct Bytes<'a>(&'a mut Vec<u8>);
-
-impl Flavor for Bytes<'_> {
-    type Output = ();
-
-    fn try_push(&mut self, byte: u8) -> postcard::Result<()> {
-        self.0.push(byte);
-        Ok(())
-    }
-
-    // `try_extend` keeps its byte-by-byte default, because nearly all slices have one or two bytes.
-
-    fn finalize(self) -> postcard::Result<()> {
-        Ok(())
-    }
 }

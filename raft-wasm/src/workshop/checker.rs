@@ -275,7 +275,7 @@ impl HistoryChecker {
             keys: counts.keys,
             failed: counts.failed,
             unknown: counts.unknown,
-            warnings: file.map(|file| file.warnings().iter().map(ToString::to_string).collect()).unwrap_or_default(),
+            warnings: file.map_or_default(|file| file.warnings().iter().map(ToString::to_string).collect()),
             clients,
             expected: history.expected.map(|expected| expected == Expected::Ok),
             levels: self
@@ -317,7 +317,7 @@ impl LevelReport {
             prefix: Vec::new(),
             locations: Vec::new(),
             words: String::new(),
-            hints: file.map(|file| file.hints(&verdict)).unwrap_or_default(),
+            hints: file.map_or_default(|file| file.hints(&verdict)),
             witness: Vec::new(),
         };
         match verdict {
@@ -329,7 +329,7 @@ impl LevelReport {
             }
             Verdict::Violated(conflict) => {
                 report.verdict = "violated";
-                let located = file.map(|file| file.locate(&conflict.operations)).unwrap_or_default();
+                let located = file.map_or_default(|file| file.locate(&conflict.operations));
                 report.locations = located.into_iter().map(|(one, at)| OperationLocation::of(one.id, at)).collect();
                 report.key = conflict.key.as_ref().map(text);
                 (report.operations, report.prefix, report.words) =

@@ -15,6 +15,7 @@ export const plainImports = mustMatch([HELPER], (matched) => ({
   load(id) {
     if (id !== `\0${HELPER}`) return null;
     matched(HELPER);
-    return 'export const __vitePreload = (load) => load();';
+    return `export const __vitePreload = (load) => load();
+      export const __vitePreloadThunk = (load) => load().then((thunk) => thunk?.());`;
   },
 }));

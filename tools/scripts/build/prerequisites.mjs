@@ -1,6 +1,7 @@
 // What the user must have installed before anything can be set up.
 
 import { readFileSync } from 'node:fs';
+import { nodeAdvice } from '../../../bin/node-version.mjs';
 import { at } from './paths.mjs';
 import { ask } from './run.mjs';
 import { activeRust, addToRust, howToAdd, isFromRustup, preferRust } from './rustup.mjs';
@@ -16,23 +17,10 @@ function atLeast(have, want) {
   return true;
 }
 
-/**
- * Whether a version is in a range of the form `^20.19.0 || >=22.12.0`. This runs before any package is installed.
- *
- * @type {(version: string, range: string) => boolean}
- */
-export const satisfies = (version, range) =>
-  range.split(' || ').some((part) => {
-    const lowest = part.replace(/^(\^|>=)/, '');
-    return atLeast(version, lowest) && (part.startsWith('>=') || version.split('.')[0] === lowest.split('.')[0]);
-  });
-
 export function requireNode() {
-  const want = JSON.parse(readFileSync(at('package.json'), 'utf8')).devEngines.runtime.version;
-  const have = process.versions.node;
-  if (!satisfies(have, want)) {
-    throw new Missing(`Node ${have} is too old: install a version in the range ${want} from https://nodejs.org.`);
-  }
+  const { engines } = JSON.parse(readFileSync(at('package.json'), 'utf8'));
+  const advice = nodeAdvice(process.versions.node, engines.node);
+  if (advice) throw new Missing(`The build cannot start, because ${advice} from https://nodejs.org.`);
   if (ask('npm', ['--version']) === undefined) {
     throw new Missing('npm was not found: install it (it comes with Node from https://nodejs.org).');
   }

@@ -87,10 +87,10 @@ function switchTo(name, version) {
 const selectedByUser = () =>
   process.env.RUSTUP_TOOLCHAIN || /^(\S+) .*overrid/.exec(probe('rustup', 'show', 'active-toolchain'))?.[1];
 
-/** For rustup, 1.95 and 1.95.0 are two toolchains. @param {string} version */
+/** For rustup, 1.100 and 1.100.1 are two toolchains. @param {string} version */
 function installedNames(version) {
   const lines = probe('rustup', 'toolchain', 'list').split('\n');
-  return [version, `${version}.0`].filter((name) => lines.some((line) => line.startsWith(`${name}-`)));
+  return lines.map((line) => line.split('-')[0]).filter((name) => name === version || isVersion(name, version));
 }
 
 /** The targets of a toolchain, or none if it is broken. rustup lists none after an interrupted install. @param {string} name */

@@ -4,7 +4,7 @@ import { installPackages } from './packages.mjs';
 import { requireNode, requireRust } from './prerequisites.mjs';
 import { together } from './step.mjs';
 import { buildWasm, fetchCrates } from './wasm.mjs';
-import { wasmToolchain } from './wasm-toolchain.mjs';
+import { ensureWasmTarget } from './wasm-target.mjs';
 
 /**
  * Packages and the engine; what is there already is left alone.
@@ -14,14 +14,13 @@ import { wasmToolchain } from './wasm-toolchain.mjs';
 export async function setUp(options) {
   requireNode();
   await requireRust();
-  const toolchain = await wasmToolchain();
+  await ensureWasmTarget();
   await fetchCrates();
   // Only an optimised build needs a package, wasm-opt.
   if (options?.quick) {
-    await together(installPackages, () => buildWasm(toolchain, options));
+    await together(installPackages, () => buildWasm(options));
   } else {
     await installPackages();
-    await buildWasm(toolchain, options);
+    await buildWasm(options);
   }
-  return toolchain;
 }

@@ -141,7 +141,7 @@ test('on Windows, `npm test` asks for WSL before it runs anything', () => {
 describe('the choice of Rust', () => {
   const CHOSEN = "console.log('toolchain:', process.env.RUSTUP_TOOLCHAIN)";
   const CHOOSE = `await requireRust(); ${CHOSEN}`;
-  const ADD_TARGET = "await requireRust(); await (await import('./build/wasm-toolchain.mjs')).wasmToolchain()";
+  const ADD_TARGET = "await requireRust(); await (await import('./build/wasm-target.mjs')).ensureWasmTarget()";
   const WASM = 'wasm32-unknown-unknown';
   const COMPLETE = 'rustc cargo manifest wasm';
   const INSTALL_TESTED = `rustup toolchain install ${RUST_VERSION} --profile minimal --target ${WASM} --no-self-update`;
@@ -211,11 +211,14 @@ describe('the choice of Rust', () => {
     expect(markers()).toEqual([]);
   });
 
-  test.for([RUST_VERSION, `${RUST_VERSION}.0`])('an installed %s is used, also instead of an old Rust', (name) => {
-    const { stdout, calls } = runOn({ programs: withRustup({ own: '1.70.0', tested: COMPLETE, name }) }, CHOOSE);
-    expect(stdout).toContain(`toolchain: ${name}\n`);
-    expect(changes(calls)).toEqual([]);
-  });
+  test.for([RUST_VERSION, `${RUST_VERSION}.0`, `${RUST_VERSION}.1`])(
+    'an installed %s is used, also instead of an old Rust',
+    (name) => {
+      const { stdout, calls } = runOn({ programs: withRustup({ own: '1.70.0', tested: COMPLETE, name }) }, CHOOSE);
+      expect(stdout).toContain(`toolchain: ${name}\n`);
+      expect(changes(calls)).toEqual([]);
+    },
+  );
 
   test.for([
     [`${RUST_VERSION}.0`, `using the tested ${RUST_VERSION}`, RUST_VERSION],

@@ -16,9 +16,9 @@ import { gzipSync } from 'node:zlib';
 import { generated, root, target } from './paths.mjs';
 import { debugEngineFailure } from './prerequisites.mjs';
 import { ask, run, runTool } from './run.mjs';
+import { TRIPLE } from './rustup.mjs';
 import { fingerprint, isCurrent, rebuild } from './stamp.mjs';
 import { step, together } from './step.mjs';
-import { TRIPLE } from './wasm-toolchain.mjs';
 
 const INPUTS = [
   'Cargo.toml',
@@ -33,7 +33,6 @@ const INPUTS = [
   'raft-node-wasm/src',
   'tools/xtask',
   'tools/scripts/build/wasm.mjs',
-  'tools/scripts/build/wasm-toolchain.mjs',
 ];
 
 /**
@@ -102,13 +101,13 @@ const outputsOf = ({ stem, glue }) => [`${stem}_bg.wasm`, `${stem}.d.ts`, `${glu
  * Paths of this machine that panic messages would otherwise carry, and what stands there instead. Only DWARF names the checkout,
  * so a quick build leaves that path alone for the debugger.
  */
-function remapping(toolchain, quick) {
+function remapping(quick) {
   const pairs = quick ? [] : [[root, '/raft-playground']];
   const registry = join(process.env.CARGO_HOME ?? join(homedir(), '.cargo'), 'registry/src');
   if (existsSync(registry)) {
     for (const name of readdirSync(registry)) pairs.push([join(registry, name), '/crates']);
   }
-  const sysroot = ask(toolchain.env.RUSTC ?? 'rustc', ['--print', 'sysroot']);
+  const sysroot = ask('rustc', ['--print', 'sysroot']);
   pairs.push([join(sysroot, 'lib/rustlib/src/rust'), '/rust']);
   return pairs.map(([from, to]) => `--remap-path-prefix=${from}=${to}`);
 }
@@ -116,20 +115,17 @@ function remapping(toolchain, quick) {
 /**
  * The arguments and environment with which `cargo <subcommand>` builds for wasm.
  *
- * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
  * @param {BuildOptions & { debug?: boolean }} [options] `debug`: for the debug module.
  */
-export function wasmCargo(toolchain, { quick = false, debug = false } = {}) {
+export function wasmCargo({ quick = false, debug = false } = {}) {
   const user = (process.env.RUSTFLAGS ?? '').split(' ').filter(Boolean);
   // Nothing recurses deeply; the default stack of 1 MiB would be most of what a small cluster needs.
   // Less optimised code has larger stack frames.
   const stack = quick || debug ? [] : ['-C', 'link-arg=-zstack-size=262144'];
-  // xtask finds functions by their names. v0 is the only form that every supported Rust can write.
-  const symbols = ['-C', 'symbol-mangling-version=v0'];
-  const flags = [...user, ...toolchain.rustflags, ...symbols, ...stack, ...remapping(toolchain, quick)];
+  const flags = [...user, ...stack, ...remapping(quick)];
   return {
-    args: ['--target', TRIPLE, '--target-dir', toolchain.targetDir, ...toolchain.args],
-    env: { ...toolchain.env, CARGO_ENCODED_RUSTFLAGS: flags.join('\x1f') },
+    args: ['--target', TRIPLE, '--target-dir', target],
+    env: { CARGO_ENCODED_RUSTFLAGS: flags.join('\x1f') },
   };
 }
 
@@ -150,12 +146,11 @@ export const fetchCrates = () =>
 /**
  * Builds every module.
  *
- * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
  * @param {BuildOptions} [options]
  */
-export async function buildWasm(toolchain, { quick = false, withoutDebug = false } = {}) {
-  const print = printOf(toolchain, quick);
-  const builds = MODULES.map((module) => () => buildModule(toolchain, module, print, quick));
+export async function buildWasm({ quick = false, withoutDebug = false } = {}) {
+  const print = printOf(quick);
+  const builds = MODULES.map((module) => () => buildModule(module, print, quick));
   const inTurn = async () => {
     for (const build of builds) await build();
   };
@@ -163,14 +158,16 @@ export async function buildWasm(toolchain, { quick = false, withoutDebug = false
   // compiled beside them.
   const needsXtask = !MODULES.every(({ name }) => isCurrent(name, print, []));
   await together(...(quick ? [inTurn] : builds), async () => needsXtask && run('cargo', ['build', ...XTASK]));
-  if (!withoutDebug) await buildDebugModule(toolchain, quick);
+  if (!withoutDebug) await buildDebugModule(quick);
 }
 
-const printOf = (toolchain, quick) => fingerprint(INPUTS, [toolchain.kind, toolchain.version, quick]);
+const compiler = () => ask('rustc', ['-vV']);
+
+const printOf = (quick) => fingerprint(INPUTS, [compiler(), quick]);
 
 const draftOf = ({ name }) => join(target, 'glue', name);
 
-const buildModule = (toolchain, module, print, quick) =>
+const buildModule = (module, print, quick) =>
   step(`${module.name} (wasm)`, async (note) => {
     const { name, stem } = module;
     const outputs = outputsOf(module);
@@ -183,7 +180,7 @@ const buildModule = (toolchain, module, print, quick) =>
       rmSync(draft, { recursive: true, force: true });
       const original = quick && MODULES.find((other) => other.name === module.quickCopyOf);
       if (original) copyModule(original, module);
-      else await compileModule(toolchain, module, quick);
+      else await compileModule(module, quick);
       mkdirSync(generated, { recursive: true });
       for (const file of outputs) publish(join(draft, file), join(generated, file));
     });
@@ -191,19 +188,18 @@ const buildModule = (toolchain, module, print, quick) =>
   });
 
 /**
- * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
  * @param {(typeof MODULES)[number]} module
  * @param {boolean} quick
  */
-async function compileModule(toolchain, module, quick) {
+async function compileModule(module, quick) {
   const { crate, optimizerRuns, stem, glue } = module;
   const features = (quick && module.quickFeatures) || module.features;
   const profile = quick ? 'quick' : module.profile;
-  const { args, env } = wasmCargo(toolchain, { quick });
+  const { args, env } = wasmCargo({ quick });
   const chosen = ['--no-default-features', '--features', features];
-  await run(toolchain.cargo, ['build', '--profile', profile, '-p', crate, ...chosen, ...args], { env });
+  await run('cargo', ['build', '--profile', profile, '-p', crate, ...chosen, ...args], { env });
 
-  const built = join(toolchain.targetDir, TRIPLE, profile, `${crate.replaceAll('-', '_')}.wasm`);
+  const built = join(target, TRIPLE, profile, `${crate.replaceAll('-', '_')}.wasm`);
   await xtask('bindgen', built, draftOf(module), stem, glue);
   if (quick) return;
   const wasm = join(draftOf(module), `${stem}_bg.wasm`);
@@ -231,28 +227,22 @@ function copyModule(original, copy) {
 
 const DEBUG_OUTPUTS = [`${DEBUG.stem}_bg.wasm`, `${DEBUG.stem}_bg.wasm.map`, `${DEBUG.glue}.js`, `${DEBUG.glue}.d.ts`];
 
-/**
- * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
- * @param {boolean} quick
- */
-export function isDebugModuleCurrent(toolchain, quick) {
+/** @param {boolean} quick */
+export function isDebugModuleCurrent(quick) {
   const published = DEBUG_OUTPUTS.map((file) => join(generated, file));
-  return isCurrent(DEBUG.name, printOf(toolchain, quick), published);
+  return isCurrent(DEBUG.name, printOf(quick), published);
 }
 
-/**
- * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
- * @param {boolean} quick
- */
-export const buildDebugModule = (toolchain, quick) =>
+/** @param {boolean} quick */
+export const buildDebugModule = (quick) =>
   step('debug engine (wasm)', async (note) => {
     const { name } = DEBUG;
-    const print = printOf(toolchain, quick);
-    if (isDebugModuleCurrent(toolchain, quick)) return note('ready');
+    const print = printOf(quick);
+    if (isDebugModuleCurrent(quick)) return note('ready');
 
     const draft = draftOf(DEBUG);
     await rebuild(name, print, async () => {
-      await compileDebugModule(toolchain, draft, { quick, dwarf: false });
+      await compileDebugModule(draft, { quick, dwarf: false });
       for (const file of DEBUG_OUTPUTS) publish(join(draft, file), join(generated, file));
     });
     note('built');
@@ -264,32 +254,29 @@ export const DWARF_FOLDER = join(target, 'glue', 'dwarf');
 /**
  * The debug engine with the types and variables of `raft-core`. It is a quick build, which does not remap the paths of this
  * checkout, so a debugger finds the files.
- *
- * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
  */
-export const buildDwarfModule = (toolchain) =>
+export const buildDwarfModule = () =>
   step('debug engine with DWARF', async (note) => {
-    const print = printOf(toolchain, true);
+    const print = printOf(true);
     const outputs = DEBUG_OUTPUTS.map((file) => join(DWARF_FOLDER, file));
     if (isCurrent('dwarf', print, outputs)) return note('ready');
-    await rebuild('dwarf', print, () => compileDebugModule(toolchain, DWARF_FOLDER, { quick: true, dwarf: true }));
+    await rebuild('dwarf', print, () => compileDebugModule(DWARF_FOLDER, { quick: true, dwarf: true }));
     note('built');
   });
 
 /**
- * @param {import('./wasm-toolchain.mjs').WasmToolchain} toolchain
  * @param {string} folder Receives the module, its map and its glue.
  * @param {{ quick: boolean, dwarf: boolean }} options
  */
-async function compileDebugModule(toolchain, folder, { quick, dwarf }) {
-  const { args, env } = wasmCargo(toolchain, { quick, debug: true });
+async function compileDebugModule(folder, { quick, dwarf }) {
+  const { args, env } = wasmCargo({ quick, debug: true });
   const chosen = ['-p', 'raft-wasm', '--no-default-features', '--features', 'debug'];
   try {
-    await run(toolchain.cargo, ['build', '--profile', 'quick', ...DEBUG_OVERRIDES, ...chosen, ...args], { env });
-    const built = join(toolchain.targetDir, TRIPLE, 'quick', 'raft_wasm.wasm');
+    await run('cargo', ['build', '--profile', 'quick', ...DEBUG_OVERRIDES, ...chosen, ...args], { env });
+    const built = join(target, TRIPLE, 'quick', 'raft_wasm.wasm');
     await xtask(dwarf ? 'bindgen-dwarf' : 'bindgen-debug', built, folder, DEBUG.stem, DEBUG.glue);
   } catch (cause) {
-    throw debugEngineFailure(cause, toolchain.version);
+    throw debugEngineFailure(cause, compiler());
   }
 }
 

@@ -36,10 +36,8 @@ export async function clippyXtask() {
     await lint((flags) => run('cargo', ['rustc', ...XTASK, targets, '--', ...flags], { env }));
 }
 
-/** @param {import('../build/wasm-toolchain.mjs').WasmToolchain} toolchain */
-export function clippyWasm(toolchain) {
-  const { args, env } = wasmCargo(toolchain, { quick: true });
-  const program = toolchain.kind === 'debian' ? '/usr/bin/cargo-clippy' : 'cargo';
+export function clippyWasm() {
+  const { args, env } = wasmCargo({ quick: true });
   const command = [
     'clippy',
     '-p',
@@ -52,19 +50,17 @@ export function clippyWasm(toolchain) {
     'quick',
     ...args,
   ];
-  return lint((flags) => run(program, [...command, '--', ...flags], { env }), toolchain.version);
+  return lint((flags) => run('cargo', [...command, '--', ...flags], { env }));
 }
 
 /**
  * Compiles, without generating code, each wasm module to which the quick build gives other features than the release build.
- *
- * @param {import('../build/wasm-toolchain.mjs').WasmToolchain} toolchain
  */
-export async function checkShippedFeatures(toolchain) {
-  const { args, env } = wasmCargo(toolchain, { quick: true });
+export async function checkShippedFeatures() {
+  const { args, env } = wasmCargo({ quick: true });
   for (const { crate, features } of MODULES.filter(({ quickFeatures }) => quickFeatures)) {
     const chosen = ['-p', crate, '--no-default-features', '--features', features];
-    await run(toolchain.cargo, ['check', '--profile', 'quick', ...chosen, ...args], { env });
+    await run('cargo', ['check', '--profile', 'quick', ...chosen, ...args], { env });
   }
 }
 

@@ -1,9 +1,6 @@
 // What the npm scripts do with the Rust of Cargo.toml, and with a newer one.
 
-import { readFileSync } from 'node:fs';
-import { parse } from 'smol-toml';
 import { afterEach, expect, test, vi } from 'vitest';
-import { at } from '../build/paths.mjs';
 import { debugEngineFailure, RUST_VERSION } from '../build/prerequisites.mjs';
 import { CommandFailed } from '../build/run.mjs';
 import { explanation } from '../build/step.mjs';
@@ -39,18 +36,4 @@ test("a failed build of the debug engine prints the compiler's output, and then 
     'cargo: exit code 1',
     expect.stringMatching(`^The debug engine could not be built with Rust 1.200.0-nightly, .* Rust ${RUST_VERSION} is`),
   ]);
-});
-
-// macOS 27 can refuse one that Rust 1.97 or older has stripped. Only a nightly Cargo prints the resolved profiles.
-test('no profile strips a proc-macro library', () => {
-  type Profiles = Record<string, object>;
-  const profilesOf = (manifest: string) => parse(readFileSync(at(manifest), 'utf8')).profile as Profiles;
-  const unstripped = { 'build-override': { strip: 'none' } };
-  expect(profilesOf('tools/bench/porcupine/Cargo.toml').release).toMatchObject(unstripped);
-
-  const { release, dev, ...inheriting } = profilesOf('Cargo.toml');
-  expect(release).toMatchObject(unstripped);
-  // In this profile, `build-override` has no effect on it.
-  expect(dev).toMatchObject({ package: { '*': { strip: 'none' } } });
-  expect(JSON.stringify([release, dev, inheriting])).not.toMatch(/"strip":(?!"none")/);
 });

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import hljs from 'highlight.js/lib/core';
 import javascript from 'highlight.js/lib/languages/javascript';
-import MarkdownIt from 'markdown-it';
+import MarkdownIt, { type MarkdownIt as Markdown } from 'markdown-it';
 import type { Plugin } from 'vite';
 import { ALGORITHM_RULES } from '../../../www/src/analysis/algorithm/rules.js';
 import { ruleSentences as english } from '../../../www/src/i18n/en/features/algorithm-rules.js';
@@ -31,12 +31,12 @@ hljs.registerLanguage('javascript', javascript);
 const template = (markup: string): string => `html\`${markup.replace(/[\\`$]/g, '\\$&')}\``;
 
 /** `visit` may change the attributes of each link. */
-function createMarkdown(visit: (href: string) => Record<string, string>): MarkdownIt {
+function createMarkdown(visit: (href: string) => Record<string, string>): Markdown {
   const markdown = new MarkdownIt();
   const { rules } = markdown.renderer;
   rules.link_open = (tokens, index, options, _, renderer) => {
     const token = tokens[index];
-    if (token) token.attrs = Object.entries(visit(token.attrGet('href') ?? ''));
+    if (token) token.attrs = Object.entries(visit(String(token.attrGet('href') ?? '')));
     return renderer.renderToken(tokens, index, options);
   };
   // What scrolls must be reachable by keyboard.

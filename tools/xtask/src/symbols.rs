@@ -1,8 +1,6 @@
-//! Reads the demangled names of functions.
-//!
-//! The build asks for v0 symbols. A precompiled standard library before Rust 1.97 still has legacy ones.
+//! Reads the demangled names of functions, which are v0 symbols.
 
-/// Drops the hashes: `[5c1f0a7e]` after each crate in a v0 name, and `::h…` at the end of a legacy name.
+/// Drops the hash after each crate, such as `[5c1f0a7e]`.
 pub(crate) fn without_hashes(name: &str) -> String {
     let is_hex = |text: &str| text.bytes().all(|digit| digit.is_ascii_hexdigit());
     let mut parts = name.split('[');
@@ -15,18 +13,11 @@ pub(crate) fn without_hashes(name: &str) -> String {
             _ => result.extend(["[", part]),
         }
     }
-    match result.rsplit_once("::h") {
-        Some((path, hash)) if hash.len() == 16 && is_hex(hash) => path.to_owned(),
-        _ => result,
-    }
+    result
 }
 
 /// Drops traits and type arguments from a name without hashes: `<a::List<u8> as b::Get>::get::<u32>` becomes `a::List::get`.
 pub(crate) fn path(name: &str) -> String {
-    // In a legacy name, the type of a method can come after `impl` or `for`.
-    if let Some((_, rest)) = name.split_once("<impl ") {
-        return path(&format!("<{}", rest.split_once(" for ").map_or(rest, |it| it.1)));
-    }
     // The arrow of a function type closes no bracket.
     let name = name.replace(" -> ", " ");
     // The leading brackets enclose the type of a method, which stays. All others enclose what is dropped.
@@ -58,7 +49,6 @@ mod tests {
             ("<raft_core[5c1f0a7e3b9d2468]::node::Node>::step", "<raft_core::node::Node>::step"),
             ("<[f32] as core[3b9d2468]::fmt::Debug>::fmt[2]", "<[f32] as core::fmt::Debug>::fmt"),
             ("core[3b9d2468]::mem::take::<&mut [[u8; 4]]>[1]", "core::mem::take::<&mut [[u8; 4]]>"),
-            ("core::fmt::write::h5c1f0a7e3b9d2468", "core::fmt::write"),
             ("raft_core[5c1f]::log::head", "raft_core::log::head"),
         ] {
             assert_eq!(without_hashes(name), expected);

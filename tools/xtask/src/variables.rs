@@ -95,7 +95,7 @@ impl Variables {
     /// The index of the type of a variable, a member or a pointer.
     fn type_of(&mut self, tree: &Tree<'_>, owner: UnitOffset) -> Result<usize> {
         let id = tree.reference(owner, dw::DW_AT_type).context("an entry of DWARF has no type")?;
-        // Rust 1.98 describes `[T]` as an array without a length, and earlier versions as `T`.
+        // Rust describes `[T]` as an array without a length.
         if tree.nodes[&id].tag == dw::DW_TAG_array_type && tree.length(id).is_none() {
             return self.type_of(tree, id);
         }
@@ -183,10 +183,10 @@ struct Node {
 impl<'a> Tree<'a> {
     fn new(unit: UnitRef<'a, Slice<'a>>) -> Result<Self> {
         let mut nodes = BTreeMap::<UnitOffset, Node>::new();
-        let (mut ancestors, mut depth) = (Vec::new(), 0);
+        let mut ancestors = Vec::new();
         let mut entries = unit.entries();
-        while let Some((change, entry)) = entries.next_dfs()? {
-            depth += change;
+        while let Some(entry) = entries.next_dfs()? {
+            let depth = entry.depth();
             ancestors.truncate(depth as usize);
             let parent = ancestors.last().copied().filter(|_| depth > 1);
             if let Some(parent) = parent.and_then(|it| nodes.get_mut(&it)) {
@@ -203,7 +203,7 @@ impl<'a> Tree<'a> {
     }
 
     fn attribute(&self, id: UnitOffset, name: DwAt) -> Option<AttributeValue<Slice<'a>>> {
-        self.unit.entry(id).ok()?.attr_value(name).ok()?
+        self.unit.entry(id).ok()?.attr_value(name)
     }
 
     fn number(&self, id: UnitOffset, name: DwAt) -> Option<u64> {

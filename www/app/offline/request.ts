@@ -40,7 +40,7 @@ export async function requestStoring(access: WorkerAccess, request: StoreRequest
     await access.register();
   };
 
-  for (let stalledMs = 0; stalledMs < STALL_MS; ) {
+  for (let stalledMs = 0; stalledMs < STALL_MS;) {
     send().catch(() => answer(false));
     const isStored = await Promise.race([answered, new Promise<void>((resolve) => setTimeout(resolve, REPEAT_MS))]);
     if (isStored !== undefined) return isStored;

@@ -58,7 +58,7 @@ export const pairs = (items: string[], separator = ''): string[] =>
 export function tokenize(text: string): string[] {
   const units = unitsOf(text);
   const terms: string[] = [];
-  for (let at = 0; at < units.length; ) {
+  for (let at = 0; at < units.length;) {
     const word = lookUp(units, at);
     let length = word?.length ?? 1;
     while (!word && isChinese(units[at]) && isChinese(units[at + length]) && !lookUp(units, at + length)) length++;

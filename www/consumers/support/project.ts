@@ -68,14 +68,6 @@ export class Project {
     this.#path = join(root, 'bin') + delimiter + this.#path;
   }
 
-  /** Lets the project's tools run on Node 24, if the tests run on an older one. */
-  async useNode24(): Promise<void> {
-    if (Number.parseInt(process.versions.node, 10) >= 24) return;
-    await this.addProgram('nodejs=24', () => {
-      throw new Error('this test needs Node 24, or micromamba to install it');
-    });
-  }
-
   /** Runs a command of an installed package. */
   tool(name: string, ...args: string[]): Promise<string> {
     return this.run(this.at('node_modules/.bin', name), args);

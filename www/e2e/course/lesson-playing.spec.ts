@@ -125,7 +125,7 @@ async function showsAnswer({ hash, step, text }: { hash: string; step: number; t
   // The page follows playback a frame late. However slow a frame is, a step takes several.
   const FRAMES_IN_MOTION = 10;
   const withPlay = new Set<boolean>();
-  for (let moved = 0; moved < FRAMES_IN_MOTION; ) {
+  for (let moved = 0; moved < FRAMES_IN_MOTION;) {
     await frame();
     if (hasArrived()) break;
     withPlay.add(isShown());

@@ -58,7 +58,7 @@ test('the views move when a step starts, and not when it arrives', async () => {
     // The first press may ask a question.
     while (!figure.playing) next.click();
     const seen = new Set<string>();
-    for (let isPlaying = true; isPlaying; ) {
+    for (let isPlaying = true; isPlaying;) {
       isPlaying = figure.playing;
       await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
       const views = [...(figure.shadowRoot?.querySelectorAll<HTMLElement>('.view:not([hidden])') ?? [])];

@@ -39,9 +39,9 @@ export async function mappedRanges(siteUrl: string): Promise<MappedRange[]> {
   const response = await fetch(new URL(`${DEBUG_WASM}.map`, siteUrl));
   const payload = (await response.json()) as SourceMapPayload & { ignoreList: number[] };
   const map = new SourceMap(payload);
-  const texts = payload.sourcesContent.map((content) => content.split('\n'));
+  const texts = payload.sourcesContent.map((content) => content?.split('\n'));
   const ranges: MappedRange[] = [];
-  for (let end = 2 ** 31 - 1; ; ) {
+  for (let end = 2 ** 31 - 1; ;) {
     const entry = map.findEntry(0, end - 1);
     if (!('originalLine' in entry)) return ranges.reverse();
     const { generatedColumn: start, originalSource: file, originalLine, originalColumn: column } = entry;

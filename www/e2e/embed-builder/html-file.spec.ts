@@ -342,7 +342,9 @@ test('missing parts and a foreign file get a message, and the work stays', async
 
 test.for(['', 'light/'])('the packer follows every import in dist/%s', async (folder) => {
   const parts: PartList = JSON.parse(await readFile(join(dist, folder, 'baked-files.json'), 'utf8'));
-  const names = [...new Set(Object.values(parts).flat())];
+  // An HTML file cannot debug, so it never holds these parts, and never follows the light script's imports of them.
+  const packed = Object.entries(parts).filter(([part]) => !part.includes('debug'));
+  const names = [...new Set(packed.flatMap(([, files]) => files))];
   const { modules, binaries } = linkChunks(
     await Promise.all(names.map(async (name) => [name, await readFile(join(dist, folder, name))] as const)),
   );

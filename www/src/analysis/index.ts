@@ -69,9 +69,7 @@ export type { Failure } from '../engine/error.js';
 
 /** What the user has selected. */
 export type Selection =
-  | { kind: 'server'; id: number }
-  | { kind: 'message'; id: number }
-  | { kind: 'link'; a: number; b: number };
+  { kind: 'server'; id: number } | { kind: 'message'; id: number } | { kind: 'link'; a: number; b: number };
 
 /** The enumerated values of a frame, as in `engine/frame.ts`. */
 export const ROLE_NAMES = ['follower', 'preCandidate', 'candidate', 'leader'] as const;

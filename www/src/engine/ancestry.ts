@@ -8,7 +8,7 @@ export interface Fork {
 export function ancestry(branches: readonly Fork[], current: number): { branch: number; upTo: number }[] {
   const way: { branch: number; upTo: number }[] = [];
   let upTo = Number.POSITIVE_INFINITY;
-  for (let at: number | null = current; at !== null; ) {
+  for (let at: number | null = current; at !== null;) {
     way.push({ branch: at, upTo });
     const { parent = null, forkStep = 0 }: Partial<Fork> = branches[at] ?? {};
     upTo = Math.min(upTo, forkStep);

@@ -11,11 +11,7 @@ export type ServerRef = number | `S${number}` | { id: number; role: unknown };
 export type MessageRef = MessageSelector | { id: number; from: number; to: number };
 /** An event's id, an event, a marker, or an object that names one: a violation, an outcome or a message. */
 export type EventRef =
-  | number
-  | { id: number; step: number }
-  | { event: number }
-  | { firstEvent: number }
-  | { sentEvent: number };
+  number | { id: number; step: number } | { event: number } | { firstEvent: number } | { sentEvent: number };
 /** A branch's id, or an object from `branches()`. */
 export type BranchRef = number | BranchView;
 

@@ -2,9 +2,7 @@ import type { Selection } from '../analysis/index.js';
 
 /** What the user selected last. The Sandbox draws the reason behind it. */
 export type Selected =
-  | Selection
-  | { kind: 'entry'; server: number; index: number }
-  | { kind: 'event'; branch: number; id: number };
+  Selection | { kind: 'entry'; server: number; index: number } | { kind: 'event'; branch: number; id: number };
 
 /** The selection in a link: `S3`, `m17`, `S1-S2`. */
 export function selectionText(selection: Selection): string {

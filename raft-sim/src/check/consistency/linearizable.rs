@@ -169,7 +169,7 @@ struct Overwriters<'a> {
 
 impl<'a> Overwriters<'a> {
     fn new(operations: impl Iterator<Item = &'a Operation>) -> Self {
-        let certain = |one: &'a Operation| Some((one.call, one, certain_end(one)?)).filter(|_| made(one).is_some());
+        let certain = |one: &'a Operation| made(one).and(certain_end(one)).map(|end| (one.call, one, end));
         let mut firsts: Vec<_> = operations.filter_map(certain).collect();
         firsts.sort_by_key(|(call, ..)| *call);
         for at in (1..firsts.len()).rev() {

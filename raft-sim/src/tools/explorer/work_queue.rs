@@ -104,7 +104,7 @@ impl<'a> WorkQueue<'a> {
             return Next::Wait;
         }
         if pending.pages.is_empty() {
-            (pending.first, pending.pages) = results.as_mut().map(|results| results.next_depth()).unwrap_or_default();
+            (pending.first, pending.pages) = results.as_mut().map_or_default(|results| results.next_depth());
         }
         let Some(states) = pending.pages.pop_front() else { return Next::Pause };
         let (first, batch) = (pending.first as u32, pending.spare.pop().unwrap_or_default());

@@ -191,8 +191,8 @@ impl<'a> Trace<'a> {
         let text = field("text").and_then(Value::as_str).map(str::to_owned);
         let text = text.unwrap_or_else(|| {
             let name = field("name").and_then(Value::as_str).unwrap_or("an event without a name");
-            let server = field("server").and_then(Value::as_u64).map(|id| format!(" at S{id}")).unwrap_or_default();
-            let data = field("data").map(|data| format!(" {data}")).unwrap_or_default();
+            let server = field("server").and_then(Value::as_u64).map_or_default(|id| format!(" at S{id}"));
+            let data = field("data").map_or_default(|data| format!(" {data}"));
             name.to_owned() + &server + &data
         });
         let time = field("timeMs").and_then(Value::as_f64).and_then(crate::base::time::Time::from_ms);

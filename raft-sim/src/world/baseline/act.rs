@@ -86,7 +86,7 @@ impl BaselineWorld {
             }
             Action::Timeout { server } => self.with_node(NodeId(*server), |node, out| node.promote(now, out)),
             Action::Heartbeat { server } => self.with_node(NodeId(*server), |node, out| node.copy(now, out)),
-            client_action!(_) => outcome.operation = manual::act(self, action).map(|(id, _)| id),
+            client_action!(_server) => outcome.operation = manual::act(self, action).map(|(id, _)| id),
             _ => {}
         }
         outcome

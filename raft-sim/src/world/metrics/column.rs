@@ -111,7 +111,7 @@ impl Histogram {
     }
 
     fn rounded_up(value: u64) -> u64 {
-        let spare = (u64::BITS - value.leading_zeros()).saturating_sub(Self::DIGITS);
+        let spare = value.bit_width().saturating_sub(Self::DIGITS);
         value | ((1 << spare) - 1)
     }
 }

@@ -108,7 +108,7 @@ impl World {
             self.reply_refused(id, operation, request);
             return None;
         };
-        let term = self.server(id).node.as_ref().map(Node::current_term).unwrap_or_default();
+        let term = self.server(id).node.as_ref().map_or_default(Node::current_term);
         self.clients.wait_for(id, operation, request, Wait::Entry { index, term });
         self.settle(id);
         self.answer_clients(id, &[]);
@@ -213,7 +213,7 @@ impl World {
     /// Answers a read from the server's current state machine. Returns the applied index.
     fn answer_read(&mut self, id: NodeId, operation: OperationId, request: u32) -> LogIndex {
         let server = self.server(id);
-        let seen = server.node().map(Node::last_applied).unwrap_or_default();
+        let seen = server.node().map_or_default(Node::last_applied);
         let asked = self.clients.operation(operation);
         let value = asked.and_then(|asked| server.machine.get(&asked.key)).map(Into::into);
         requests::reply(self, operation, request, Reply::Value { value, seen });

@@ -53,7 +53,7 @@ fn record(node: &Node, kind: &str, mut input: Value) {
 /// `Node::step` or `Node::advance` passes its input on.
 #[unsafe(no_mangle)]
 fn observe_handler() {
-    push(CALLS.with_borrow(|calls| calls.last().map(|last| last.input.clone()).unwrap_or_default()));
+    push(CALLS.with_borrow(|calls| calls.last().map_or_default(|last| last.input.clone())));
 }
 
 #[unsafe(no_mangle)]

@@ -202,7 +202,7 @@ pub(crate) fn log(server: &Server, first_index: u32, count: u32) -> LogWindow {
         first_index: first.0 as f64,
         last_index: log.last_index().0 as f64,
         entries: entries_of(log),
-        retained: server.node().and_then(Node::retained_log).map(entries_of).unwrap_or_default(),
+        retained: server.node().and_then(Node::retained_log).map_or_default(entries_of),
     }
 }
 

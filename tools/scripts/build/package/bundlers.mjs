@@ -17,7 +17,7 @@ import { dist } from '../paths.mjs';
 const INTERNAL = 'raft-playground/internal/';
 const CALL = /fromBundler\('(\w+)'\)/g;
 /** Arguments that Vite adds. webpack would replace each with a path of the machine that it runs on. */
-const UNUSED_BASE = /(?<=__VITE_PRELOAD__), ?(["']{2} \+ )?import\.meta\.url/g;
+const UNUSED_BASE = /(?<=__VITE_PRELOAD__\w*), ?(["']{2} \+ )?import\.meta\.url/g;
 /** The same, as the base of a file's URL. Turbopack makes that URL relative to the page, so the page is the base. */
 const FILE_BASE = /(?<=\.href), ?(["']{2} \+ )?import\.meta\.url/g;
 

@@ -9,8 +9,7 @@ type History = Pick<RunState, 'lastEvents'>;
 
 /** What can earn an extra timeout. `diskMs` is how long the server has waited for its disk in its own election. */
 export type ExtraTimeoutReason =
-  | { type: 'lateReplies' | 'slowDisk' | 'clockJump' }
-  | { type: 'diskWait'; diskMs: number };
+  { type: 'lateReplies' | 'slowDisk' | 'clockJump' } | { type: 'diskWait'; diskMs: number };
 
 /** The reasons that occurred. If there are several, at least one of them earned the extra timeout. */
 export interface ExtraTimeoutCause {

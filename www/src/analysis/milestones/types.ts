@@ -50,12 +50,7 @@ export interface Campaign {
 
 /** `laterTerm`: a message of a later term has ended the campaign. */
 export type LostElectionCause =
-  | 'logBehind'
-  | 'leaderAlive'
-  | 'alreadyVoted'
-  | 'laterTerm'
-  | 'tooFewVotes'
-  | 'noReplies';
+  'logBehind' | 'leaderAlive' | 'alreadyVoted' | 'laterTerm' | 'tooFewVotes' | 'noReplies';
 
 export type StepDown =
   /** `elections` is how many the sender has started, if they alone raised the term and none had a winner. Otherwise it is 0. */

@@ -28,7 +28,7 @@ test('each figure in a code group of VitePress has its own tab, and one after th
     Object.assign(close ?? {}, { type: 'container_code-group_close' }),
     ...(after ?? []),
   ] as ReturnType<typeof markdown.parse>;
-  expect(outline(markdown.renderer.render(tokens, {}, {}))).toBe(
+  expect(outline(markdown.renderer.render(tokens, markdown.options, {}))).toBe(
     '<p><div class="vp-block active">F</div><div class="vp-block">F</div></p>F',
   );
 });

@@ -139,7 +139,7 @@ export class RecordedState implements RunState {
   explain(event: EventRef): EventView[] {
     const chain: EventView[] = [];
     const { events } = this.steps;
-    for (let id: number | null = eventId(event); id !== null; ) {
+    for (let id: number | null = eventId(event); id !== null;) {
       const wanted: number = id;
       const found = events[countBefore(events, (one) => one.id < wanted)];
       if (found?.id !== wanted) break;

@@ -33,7 +33,4 @@ export interface ExplorerForm {
 }
 
 export type ExplorerCommand =
-  | { do: 'form'; form: Partial<ExplorerForm> }
-  | { do: 'start' }
-  | { do: 'cancel' }
-  | TakeCommand;
+  { do: 'form'; form: Partial<ExplorerForm> } | { do: 'start' } | { do: 'cancel' } | TakeCommand;

@@ -6,8 +6,7 @@ export type FileKind = 'recording' | 'recordedRun' | 'scenario' | 'trace' | 'his
 
 /** What a file contains, or why it cannot be opened. */
 export type Detected =
-  | { is: FileKind | 'textForm' | 'foreign' | 'emptyFile' | 'fenced' }
-  | { is: 'notJson'; why: string };
+  { is: FileKind | 'textForm' | 'foreign' | 'emptyFile' | 'fenced' } | { is: 'notJson'; why: string };
 
 /** Traces and histories can be very long, so they are recognized by this many characters and parsed in the worker. */
 const HEAD_LENGTH = 64 << 10;

@@ -7,12 +7,6 @@ export const sum = (numbers: readonly number[]): number => numbers.reduce((a, b)
 
 export const unique = <T>(items: readonly T[]): T[] => [...new Set(items)];
 
-/** In the order of their first items. Node 20 lacks `Map.groupBy`. */
-export function groupsOf<T>(items: readonly T[], keyOf: (item: T) => unknown): [T, ...T[]][] {
-  const groups = new Map<unknown, [T, ...T[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
-  }
-  return [...groups.values()];
-}
+/** In the order of their first items. */
+export const groupsOf = <T>(items: readonly T[], keyOf: (item: T) => unknown) =>
+  [...Map.groupBy(items, keyOf).values()] as [T, ...T[]][];

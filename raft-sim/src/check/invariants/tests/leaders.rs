@@ -47,7 +47,7 @@ fn i18_a_window_that_is_too_large() {
             leader.node.set_rules(leader.node.rules().without(Rule::FlowControl));
         }
         for _ in 0..=leader.node.options().max_inflight_messages {
-            leader.node.propose([b'x'].as_slice().into()).unwrap();
+            leader.node.propose(b"x".as_slice().into()).unwrap();
             leader.drain();
         }
         leader.server()

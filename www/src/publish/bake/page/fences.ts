@@ -1,9 +1,8 @@
 // Finds the `raft` blocks of Markdown and MDX, and those that are written in a form that is not read.
 
-import MarkdownIt from 'markdown-it';
+import MarkdownIt, { type StateBlock } from 'markdown-it';
 
-type BlockRule = Parameters<MarkdownIt['block']['ruler']['push']>[1];
-type State = Parameters<BlockRule>[0];
+type BlockRule = (state: StateBlock, line: number, end: number, isLookahead: boolean) => boolean;
 
 export interface Fence {
   /** The line of the opening fence, from 1. */
@@ -95,7 +94,7 @@ function mdxRule(ignoresIndent: (line: number) => boolean): BlockRule {
 }
 
 /** Unlike markdown-it's rule, it accepts both fences at any indentation. */
-function readFence(state: State, line: number, end: number): boolean {
+function readFence(state: StateBlock, line: number, end: number): boolean {
   const [, marker, info = ''] = OPENING_FENCE.exec(textAt(state, line)) ?? [];
   if (!marker) return false;
   const isInContainer = (at: number) => at < end && (state.isEmpty(at) || indentAt(state, at) >= state.blkIndent);
@@ -107,9 +106,9 @@ function readFence(state: State, line: number, end: number): boolean {
   return true;
 }
 
-const indentAt = (state: State, line: number): number => state.sCount[line] ?? 0;
+const indentAt = (state: StateBlock, line: number): number => state.sCount[line] ?? 0;
 
-const textAt = ({ src, bMarks, tShift, eMarks }: State, line: number): string =>
+const textAt = ({ src, bMarks, tShift, eMarks }: StateBlock, line: number): string =>
   src.slice((bMarks[line] ?? 0) + (tShift[line] ?? 0), eMarks[line]);
 
 const closes = (text: string, marker: string): boolean => text.startsWith(marker) && /^(`+|~+)\s*$/.test(text);

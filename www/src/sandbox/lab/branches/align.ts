@@ -54,7 +54,7 @@ function longestCommon(a: readonly EventView[], b: readonly EventView[]): [numbe
     }
   }
   const pairs: [number, number][] = [];
-  for (let [i, j] = [0, 0]; i < a.length && j < b.length; ) {
+  for (let [i, j] = [0, 0]; i < a.length && j < b.length;) {
     if (isSame(a[i] as EventView, b[j] as EventView) && at(i, j) === at(i + 1, j + 1) + 1) pairs.push([i++, j++]);
     else if (at(i + 1, j) >= at(i, j + 1)) i++;
     else j++;

@@ -113,7 +113,7 @@ export function commonSteps(branches: readonly BranchView[], a: number, b: numbe
   const way = (id: number) => {
     const reach = new Map<number, number>();
     let steps = Number.POSITIVE_INFINITY;
-    for (let at = branches.find((branch) => branch.id === id); at; ) {
+    for (let at = branches.find((branch) => branch.id === id); at;) {
       reach.set(at.id, steps);
       steps = Math.min(steps, at.forkStep);
       const { parent } = at;

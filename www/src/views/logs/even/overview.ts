@@ -79,7 +79,7 @@ function termsOf(run: RunState, server: number, held: Span): (Span & Terms)[] {
     return first;
   };
   const runs: (Span & Terms)[] = [];
-  for (let last = lastOf(held); last >= held.first; ) {
+  for (let last = lastOf(held); last >= held.first;) {
     const lastTerm = termAt(last);
     const isRest = runs.length === MAX_TERMS && lastTerm !== oldestTerm;
     const first = isRest ? held.first : startOf(lastTerm, last);
