@@ -432,6 +432,8 @@ async function playSession(seed: number, report: Report, hasSnapshots = false): 
   run.advance(600);
   const session = new Session(run, seed);
   const opening = hasSnapshots ? outrunRestore(session) : seed % 5 > 0 ? splitInTwo(session) : SLOW_FOLLOWER;
+  // An overwritten write stays in a state machine that has applied it. Its loss is told once.
+  const toldLost = new Set<string>();
   const deck = hasSnapshots ? SNAPSHOT_DECK : DECK;
   for (let i = 0; i < opening.length + MOVES_PER_SESSION; i++) {
     const had = session.writes.map((write) => session.copies(session.now.ids, write));
@@ -444,9 +446,10 @@ async function playSession(seed: number, report: Report, hasSnapshots = false): 
       const place = `seed ${seed}, step ${run.frame().header.step}`;
       const texts = textsOf(run);
       check(session, texts, report, place);
-      const isLossTold = texts.some((text) => /confirmed writes? (is|are) lost/i.test(text));
-      if (!isLossTold)
-        for (const { key } of erased(session, had)) report.falsehoods.push(`${place}: ${key} is lost silently`);
+      const losses = texts.filter((text) => /confirmed writes? (is|are) lost/i.test(text));
+      for (const [key] of losses.join().matchAll(/k\d+/g)) toldLost.add(key);
+      const untold = losses.length > 0 ? [] : erased(session, had).filter(({ key }) => !toldLost.has(key));
+      for (const { key } of untold) report.falsehoods.push(`${place}: ${key} is lost silently`);
     }
   }
   session.store.dispose();
