@@ -186,7 +186,7 @@ function workFolder(status) {
   for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT']))
     process.on(signal, () => process.exit(128 + constants.signals[signal]));
   // As in `go-test --seed 1 | head`.
-  process.stdout.on('error', (error) => {
+  process.stdout.on('error', (/** @type {NodeJS.ErrnoException} */ error) => {
     if (error.code !== 'EPIPE') throw error;
     process.exit(128 + constants.signals.SIGPIPE);
   });

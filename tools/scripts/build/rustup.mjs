@@ -90,7 +90,7 @@ const selectedByUser = () =>
 /** For rustup, 1.100 and 1.100.1 are two toolchains. @param {string} version */
 function installedNames(version) {
   const lines = probe('rustup', 'toolchain', 'list').split('\n');
-  return lines.map((line) => line.split('-')[0]).filter((name) => name === version || isVersion(name, version));
+  return lines.map((line) => line.replace(/-.*/, '')).filter((name) => name === version || isVersion(name, version));
 }
 
 /** The targets of a toolchain, or none if it is broken. rustup lists none after an interrupted install. @param {string} name */

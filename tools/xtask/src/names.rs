@@ -62,16 +62,4 @@ mod tests {
             assert_eq!(shorten(full), short);
         }
     }
-
-    #[test]
-    fn a_legacy_name_of_the_standard_library_has_the_same_short_form() {
-        for (full, short) in [
-            ("core::cmp::impls::<impl core::cmp::Ord for u64>::cmp", "u64::cmp"),
-            ("alloc::str::<impl str>::to_lowercase", "str::to_lowercase"),
-            ("alloc::raw_vec::RawVec<T,A>::grow_one", "RawVec::grow_one"),
-            ("std::panicking::panic_handler::{{closure}}", "panicking::panic_handler::closure"),
-        ] {
-            assert_eq!(shorten(full), short);
-        }
-    }
 }

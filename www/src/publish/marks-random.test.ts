@@ -88,14 +88,7 @@ function checkLogs({ run, truth, history, isSafe, off, seen }: Trial) {
     for (const [i, entry] of (truth.logs[row.id - 1] ?? []).entries()) {
       const { committed, conflict } = entries[i] ?? {};
       const what = `entry ${keyOf(entry)} of S${row.id}`;
-      // Without a safety rule, a server can replace an entry below its commitIndex, and then takes the new one for committed.
-      const isCovered = ({ id, commitIndex }: ServerView) =>
-        entry.index <= commitIndex && truth.logs[id - 1]?.map(keyOf).includes(keyOf(entry));
-      assert.equal(
-        committed,
-        truth.committed.has(keyOf(entry)) || (!isSafe && truth.views.some(isCovered)),
-        `${what} is solid`,
-      );
+      assert.equal(committed, truth.committed.has(keyOf(entry)), `${what} is solid`);
       if (conflict) seen.add(conflict.kind);
       const theirs = truth.logs[reference.id - 1]?.find(({ index }) => index === entry.index);
       if (theirs) assert.equal(Boolean(conflict), theirs.term !== entry.term, `${what} differs`);
