@@ -64,7 +64,7 @@ test('a lesson has the console API', { tags: ['basic', 'quick'] }, async () => {
   expect(problems).toEqual([]);
 });
 
-test.for(['embed.html#scenario=first-election', 'embed-builder.html', 'docs/guide/first-figure.html'])(
+test.for(['embed.html#scenario=first-election', 'embed-builder.html', 'docs/first-figure.html'])(
   '%s has the console API',
   async (path) => {
     const { page, problems } = await open(path);

@@ -100,7 +100,9 @@ function expectNames(figure: RecordedFigure, withIds: RecordedFigure, stem: stri
   }
 }
 
-function expectArrows(figure: RecordedFigure): void {
+function expectArrows(given: RecordedFigure): void {
+  // A hidden server has no arrows.
+  const figure = { ...given, attributes: { ...given.attributes, hide: '' } };
   for (const caption of [undefined, ...captionNumbers(figure)])
     for (const scene of stillAt(showing(figure, 'sequence'), caption, 'en').still.scenes) {
       const { run, story } = scene;
