@@ -1,12 +1,12 @@
 // The reference of a JavaScript entry point: its exports, as the TypeScript compiler resolves them.
 
-import { getTextOfJSDocComment, SyntaxKind } from 'typescript/unstable/ast';
-import { API, SymbolFlags, TypeFlags } from 'typescript/unstable/sync';
+import { getTextOfJSDocComment, SyntaxKind } from 'typescript/ast';
+import { API, SymbolFlags, TypeFlags } from 'typescript/sync';
 import { at, root } from '../../build/paths.mjs';
 import { inline, prose, table } from './table.mjs';
 
-/** @typedef {import('typescript/unstable/sync').Checker} Checker */
-/** @typedef {import('typescript/unstable/sync').Symbol} TsSymbol */
+/** @typedef {import('typescript/sync').Checker} Checker */
+/** @typedef {import('typescript/sync').Symbol} TsSymbol */
 
 /** The tags that describe a custom element, and the tables that they become. */
 const ELEMENT_TAGS = { attr: 'Attribute', event: 'Event', csspart: 'Part', cssprop: 'Custom property' };
@@ -34,7 +34,7 @@ export function apiReferences(entries) {
   const compiler = new API({ cwd: root });
   try {
     const [{ program, checker }] = compiler
-      .updateSnapshot({ openProjects: [at('tools/scripts/docs/reference/tsconfig.json')] })
+      .createSnapshot({ openProjects: [at('tools/scripts/docs/reference/tsconfig.json')] })
       .getProjects();
     const reference = (/** @type {string} */ entry) => {
       const file = program.getSourceFile(at('www/src', `${entry}.ts`));
