@@ -342,7 +342,7 @@ test('missing parts and a foreign file get a message, and the work stays', async
 
 test.for(['', 'light/'])('the packer follows every import in dist/%s', async (folder) => {
   const parts: PartList = JSON.parse(await readFile(join(dist, folder, 'baked-files.json'), 'utf8'));
-  // An HTML file cannot debug, so it never holds these parts, and never follows the light script's imports of them.
+  // An HTML file cannot debug, so it never holds these parts.
   const packed = Object.entries(parts).filter(([part]) => !part.includes('debug'));
   const names = [...new Set(packed.flatMap(([, files]) => files))];
   const { modules, binaries } = linkChunks(
@@ -362,7 +362,9 @@ test.for(['', 'light/'])('the packer follows every import in dist/%s', async (fo
     for (const [, kind, wanted = ''] of code.matchAll(/raft(Import|Bytes)\("(.*?)"\)/g))
       if (!(wanted in (kind === 'Import' ? modules : binaries))) missed.push(`${name}: ${wanted}`);
   }
-  expect(missed).toEqual([]);
+  // The light script follows these two imports only in a figure with `debug`.
+  const isBorrowed = (one: string) => folder !== '' && /: (devtools|debug-figure-[\w-]+)\.js$/.test(one);
+  expect(missed.filter((one) => !isBorrowed(one))).toEqual([]);
   expect(imports.get('raft-playground.js')?.length).toBeGreaterThan(0);
   const isInCycle = (name: string) => {
     const reached = new Set(imports.get(name));
