@@ -55,7 +55,7 @@ test('a snapshot is taken, needed, sent and installed', async () => {
     }
   });
   await button('Snapshot').click();
-  await expect.poll(sentence).toContain('S2 replaces the applied part of its log with a snapshot. S4 lacks some');
+  await expect.poll(sentence).toContain('S2 replaces the applied part of its log with a snapshot. S4 lacks entries');
   await element.locator('.ring-view [data-server="4"]').click();
   await element.getByRole('menuitem', { name: 'Restart' }).click();
   await expect(press('j')).resolves.toContain('it needs entry 2, which S2 has compacted into a snapshot');

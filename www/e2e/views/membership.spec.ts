@@ -28,13 +28,12 @@ async function show(page: Page, attributes: Record<string, string>): Promise<voi
 function inPicture(svg: string) {
   const marks = all(parseHtml(svg), 'path, text');
   const texts = marks.filter(({ name }) => name === 'text').map((mark) => ({ mark, text: plain(textContent(mark)) }));
-  // A server's shape is the only closed path that has a transformation. Its name is the next text.
+  // A server's shape is the last closed path with a transformation before its name. A pale one lies on a plain one.
   const servers = marks
-    .filter(
-      ({ attribs }) => attribs.transform && /^M[^M]*[AQ][^M]*Z$/.test(attribs.d ?? '') && !attribs['fill-opacity'],
-    )
+    .filter(({ attribs }) => attribs.transform && /^M[^M]*[AQ][^M]*Z$/.test(attribs.d ?? ''))
     .map((shape) => ({ shape, name: marks.slice(marks.indexOf(shape)).find(({ name }) => name === 'text') }))
-    .filter(({ name }) => name && /^S\d$/.test(textContent(name)));
+    .filter(({ name }) => name && /^S\d$/.test(textContent(name)))
+    .filter(({ name }, at, shapes) => name !== shapes[at + 1]?.name);
   const distance = (a: Record<string, string>, b: Record<string, string> = {}) =>
     Math.hypot(Number(a.x) - Number(b.x), Number(a.y) - Number(b.y));
   const nearest = (at: Record<string, string>) =>
