@@ -99,7 +99,7 @@ test('a wrong width or choice of panels is refused, and too many panels get a wa
   await expect(picture('vote.raft', '--width=wide')).rejects.toThrow('--width is a whole number of pixels');
   await expect(picture('vote.raft', '--width=99')).rejects.toThrow(/the smallest that works is --width \d+/);
   await expect(picture('vote.raft', '--panels', '--caption=2')).rejects.toThrow('--panels draws all captions');
-  await write('many.md', fence(`show logs\n${TEXT}${'\n> More.'.repeat(11)}`));
+  await write('many.md', fence(`show logs\n${TEXT}.${'\n> More.'.repeat(11)}`));
   await expect(picture('many.md', '--panels')).resolves.toMatch(/many\.md:1: warning: .* first 12 of 13 panels/);
 });
 

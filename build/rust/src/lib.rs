@@ -188,11 +188,12 @@ struct Located<'a> {
     at: Option<String>,
 }
 
+// `cargo check` compiles for your own system, whose C library has another `read`.
 #[link(wasm_import_module = "raft")]
 unsafe extern "C" {
-    #[link_name = "read"]
+    #[cfg_attr(target_arch = "wasm32", link_name = "read")]
     fn raft_read(pointer: *mut u8);
-    #[link_name = "emit"]
+    #[cfg_attr(target_arch = "wasm32", link_name = "emit")]
     fn raft_emit(pointer: *const u8, length: usize);
 }
 

@@ -4,8 +4,8 @@
 // Remove this once the handlers use their arguments.
 #![allow(unused_variables)]
 
-use crate::types::*;
 use crate::Context;
+use crate::types::*;
 
 /// The tests read these fields after every call, so keep their names. Add any others that you need.
 pub struct Raft {

@@ -78,6 +78,8 @@ async function startWorker() {
   try {
     const child = fork(new URL('./grade-worker.mjs', import.meta.url), {
       stdio: ['ignore', 'ignore', 'pipe', 'pipe', 'ipc'],
+      // Otherwise glibc reserves 64 MB of address space for each of Node's threads, which counts against `ulimit -v`.
+      env: { ...process.env, MALLOC_ARENA_MAX: '1' },
     });
     await once(child, 'spawn');
     return child;

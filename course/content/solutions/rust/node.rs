@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::types::*;
 use crate::Context;
+use crate::types::*;
 
 const MIN_ELECTION_MS: f64 = 150.0;
 const MAX_ELECTION_MS: f64 = 300.0;
