@@ -38,7 +38,7 @@ export function findAnchor(source, name, text, owner = 'www/src/analysis/algorit
 /** @type {import('vite').Plugin} */
 export const corePlaces = {
   name: 'core-places',
-  resolveId: (id) => (MODULE.test(id) ? `\0${id}` : null),
+  resolveId: (id) => (MODULE.test(id) ? id.replace(/^\0?/, '\0') : null),
   load(id) {
     const part = MODULE.exec(id)?.[1];
     if (!part) return null;

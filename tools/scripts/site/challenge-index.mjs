@@ -47,7 +47,7 @@ function indexIn(language) {
 /** @type {import('vite').Plugin} */
 export const challengeIndex = {
   name: 'challenge-index',
-  resolveId: (id) => (MODULE.test(id) ? `\0${id}` : null),
+  resolveId: (id) => (MODULE.test(id) ? id.replace(/^\0?/, '\0') : null),
   load(id) {
     const language = /** @type {Language | undefined} */ (MODULE.exec(id)?.[1]);
     return language ? `export default ${JSON.stringify(indexIn(language))}` : null;

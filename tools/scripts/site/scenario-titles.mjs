@@ -15,7 +15,7 @@ function titlesIn(language) {
 /** A page fetches the words of the languages that it is read in. */
 export const scenarioTitles = {
   name: 'scenario-titles',
-  resolveId: (id) => (MODULE.test(id) ? `\0${id}` : null),
+  resolveId: (id) => (MODULE.test(id) ? id.replace(/^\0?/, '\0') : null),
   load: (id) => {
     const language = MODULE.exec(id)?.[1];
     return language ? `export default ${JSON.stringify(titlesIn(language))}` : null;
