@@ -17,6 +17,8 @@ const FAILOVER = 'servers 3; elect S1; write x = 1; > S1 commits x = 1.; crash S
 const TOLERANCE_PX = 1.5;
 /** Besides each rest, every this many frames are compared. */
 const STRIDE = 7;
+/** Time advances in these steps, as in playback. After longer jumps, Firefox may keep a mark where an earlier loop left it. */
+const STEP_MS = 20;
 
 /** A visible element: how it looks, and where it begins and ends. */
 interface Seen {
@@ -32,14 +34,16 @@ async function filmFor(lines: string) {
 
 const blankPage = async (): Promise<Page> => (await site.visit('about:blank')).page;
 
-/** What the document shows at each of these times, from the bottom to the top. */
+/** What the document shows at each of these ascending times, from the bottom to the top. */
 const see = (page: Page, svg: string, timesMs: number[]): Promise<Seen[][]> =>
   page.evaluate(
-    ([markup, times]) => {
+    ([markup, times, stepMs]) => {
       document.body.innerHTML = markup;
       const root = document.querySelector('svg') as SVGSVGElement;
       root.pauseAnimations();
+      let reachedMs = 0;
       return times.map((ms) => {
+        for (; reachedMs < ms; reachedMs += stepMs) root.setCurrentTime(reachedMs / 1_000);
         root.setCurrentTime(ms / 1_000);
         const isShown = (node: Element) => getComputedStyle(node.parentElement as Element).display !== 'none';
         return [...root.querySelectorAll<SVGPathElement | SVGTextElement>('path,text')].filter(isShown).map((node) => {
@@ -56,7 +60,7 @@ const see = (page: Page, svg: string, timesMs: number[]): Promise<Seen[][]> =>
         });
       });
     },
-    [svg, timesMs] as const,
+    [svg, timesMs, STEP_MS] as const,
   );
 
 const seeStill = async (page: Page, still: Block): Promise<Seen[]> =>
