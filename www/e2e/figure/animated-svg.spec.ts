@@ -124,6 +124,6 @@ test('before it plays, and with reduced motion, a film is its still', async () =
   const [opening, playing] = await see(page, svg, [0, laterMs]);
   expect(opening).toEqual(still);
   expect(playing).not.toEqual(still);
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await expect(see(page, svg, [laterMs])).resolves.toEqual([still]);
+  const reduced = await site.visit('about:blank', { reducedMotion: 'reduce' });
+  await expect(see(reduced.page, svg, [laterMs])).resolves.toEqual([still]);
 });
