@@ -4,6 +4,7 @@
 //! `cargo run --release -p raft-bench` prints markdown. `-- quick` takes a tenth of the time.
 //! `-- links` measures only how a follower catches up over a slow link.
 //! `-- profile ours 5 1` runs one side alone for some seconds, for a profiler.
+//! `-- repetition NAME NODES BATCH ENTRIES` is how the program calls itself for each timed repetition.
 
 mod allocations;
 mod calls;
@@ -13,6 +14,7 @@ mod spread;
 mod theirs;
 
 use std::hint::black_box;
+use std::process::{Command, Stdio};
 
 use cpu_time::ThreadTime;
 
@@ -24,6 +26,10 @@ static ALLOCATOR: Counting = Counting::new();
 
 /// Bytes of each command.
 const PAYLOAD: [u8; 16] = *b"set key=value 16";
+
+/// How many entries a log holds before it is weighed, and how many it then gains. It is a multiple of each batch, and just
+/// below a power of two. So a log that doubles its capacity does that once while it is weighed, and ends almost full.
+const WEIGHED_ENTRIES: usize = 7_936;
 
 /// A cluster whose server 1 leads, with nothing on its way.
 trait Cluster {
@@ -55,6 +61,22 @@ struct Sample {
     ns_per_message: f64,
 }
 
+impl Sample {
+    /// The form in which a repetition's process prints its result.
+    fn to_line(self) -> String {
+        format!("{} {} {}", self.entries_per_second, self.messages_per_entry, self.ns_per_message)
+    }
+
+    fn from_line(line: &str) -> Option<Self> {
+        let mut numbers = line.split_whitespace().map(|word| word.parse().ok());
+        Some(Self {
+            entries_per_second: numbers.next()??,
+            messages_per_entry: numbers.next()??,
+            ns_per_message: numbers.next()??,
+        })
+    }
+}
+
 /// What is done once, as it does not vary.
 #[derive(Clone, Copy, Default)]
 struct Weight {
@@ -77,6 +99,16 @@ fn main() {
                 _ => profile::<theirs::Tikv>(nodes, batch),
             }
         }
+        ["repetition", name, nodes, batch, entries] => {
+            let measure = match name {
+                ours::Ours::NAME => measure::<ours::Ours>,
+                theirs::Tikv::NAME => measure::<theirs::Tikv>,
+                theirs::TikvLazyCommit::NAME => measure::<theirs::TikvLazyCommit>,
+                _ => return eprintln!("no crate is named {name}"),
+            };
+            let (nodes, batch) = (nodes.parse().expect("a number of nodes"), batch.parse().expect("a batch size"));
+            println!("{}", measure(nodes, batch, entries.parse().expect("a number of entries")).to_line());
+        }
         _ => eprintln!("usage: raft-bench [quick | calls | links | profile ours|tikv NODES BATCH]"),
     }
 }
@@ -92,9 +124,9 @@ fn compare(repetitions: usize, entries: usize) {
             let mut samples = [const { Vec::new() }; 3];
             // Interleaved, so that whatever disturbs the machine disturbs all.
             for _ in 0..repetitions {
-                samples[0].push(measure::<ours::Ours>(nodes, batch, entries));
-                samples[1].push(measure::<theirs::Tikv>(nodes, batch, entries));
-                samples[2].push(measure::<theirs::TikvLazyCommit>(nodes, batch, entries));
+                samples[0].push(measure_in_new_process::<ours::Ours>(nodes, batch, entries));
+                samples[1].push(measure_in_new_process::<theirs::Tikv>(nodes, batch, entries));
+                samples[2].push(measure_in_new_process::<theirs::TikvLazyCommit>(nodes, batch, entries));
             }
             let weights = [
                 weigh::<ours::Ours>(nodes, batch),
@@ -131,6 +163,17 @@ fn compare(repetitions: usize, entries: usize) {
     links::compare();
 }
 
+/// Within one process, the allocator keeps some of the memory that the previous repetition freed. One side would then
+/// find its pages mapped while the other pays for page faults, which can double a ratio.
+fn measure_in_new_process<C: Cluster>(nodes: u64, batch: usize, entries: usize) -> Sample {
+    let output = Command::new(std::env::current_exe().expect("a running program has a path"))
+        .args(["repetition", C::NAME, &nodes.to_string(), &batch.to_string(), &entries.to_string()])
+        .stderr(Stdio::inherit())
+        .output()
+        .expect("this program can start itself");
+    Sample::from_line(&String::from_utf8_lossy(&output.stdout)).expect("a repetition prints its sample")
+}
+
 fn measure<C: Cluster>(nodes: u64, batch: usize, entries: usize) -> Sample {
     let mut cluster = C::start(nodes);
     for _ in 0..100 {
@@ -152,12 +195,12 @@ fn measure<C: Cluster>(nodes: u64, batch: usize, entries: usize) -> Sample {
 
 fn weigh<C: Cluster>(nodes: u64, batch: usize) -> Weight {
     let mut cluster = C::start(nodes);
-    for _ in 0..100 {
+    for _ in 0..WEIGHED_ENTRIES / batch {
         cluster.round(batch);
     }
     let applied = cluster.applied();
     let counted = ALLOCATOR.count(|| {
-        for _ in 0..6_400 / batch {
+        for _ in 0..WEIGHED_ENTRIES / batch {
             cluster.round(batch);
         }
     });
