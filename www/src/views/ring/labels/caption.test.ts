@@ -7,8 +7,8 @@ const geometry = layOut({ width: 390, height: 260, groups: [[1, 2, 3]], hasFoote
 const measure = (text: string): number => 6 * text.length;
 const ABOVE_PX = 30;
 
-/** Whether a further detail of S3 may continue a line that ends just before its neighbour S2. */
-function mayReachNeighbour(importance: number, lines: 1 | 2): boolean {
+/** For each spot of a further detail of S3, best first: whether it continues a line that ends just before its neighbour S2. */
+function spotsAtNeighbour(importance: number, lines: 1 | 2): boolean[] {
   const [own, neighbour] = [serverPosition(geometry, 3), serverPosition(geometry, 2)];
   const parts = [
     { texts: ['its voters'], importance: IMPORTANCE.term },
@@ -24,10 +24,17 @@ function mayReachNeighbour(importance: number, lines: 1 | 2): boolean {
     [role.key, { label: role, index: 0, spot: [{ ...line, y: own.y + ABOVE_PX, width: 60 }] }],
     [first.key, { label: first, index: 0, spot: [line] }],
   ]);
-  return [...second.spots(placed)].some((spot) => spot?.[0].y === line.y && spot[0].x > line.x + line.width / 2);
+  return [...second.spots(placed)].map((spot) => spot?.[0].y === line.y && spot[0].x > line.x + line.width / 2);
 }
 
 test.for([1, 2] as const)('with %i lines, an optional detail does not continue one to another server', (lines) => {
-  expect(mayReachNeighbour(IMPORTANCE.detail, lines)).toBe(false);
-  expect(mayReachNeighbour(IMPORTANCE.highlighted, lines)).toBe(true);
+  expect(spotsAtNeighbour(IMPORTANCE.detail, lines)).not.toContain(true);
 });
+
+test.for([1, 2] as const)(
+  'with %i lines, a required detail does so only after all spots at its own server',
+  (lines) => {
+    const spotsAtOwnServer = spotsAtNeighbour(IMPORTANCE.detail, lines).length;
+    expect(spotsAtNeighbour(IMPORTANCE.highlighted, lines).indexOf(true)).toBe(spotsAtOwnServer);
+  },
+);

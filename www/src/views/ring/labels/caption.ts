@@ -58,16 +58,18 @@ export function layOutCaption(
         const box = boxOf(side > 0 ? `· ${text}` : `${text} ·`, isBold);
         return [{ ...box, x: x + (side * (width + box.width)) / 2, y }];
       };
-      // A line of several details can reach a neighbour, and would seem to describe that. Only a required detail goes there.
+      // A line of several details can reach a neighbour, and would seem to describe that. Only a required detail goes there,
+      // and only if it has no other room.
       const afterLast = (side: number): Spot | null => {
         const spot = inLine(last, side);
-        return last === head || importance > IMPORTANCE.detail || isNearest(spot[0]) ? spot : null;
+        return last === head || isNearest(spot[0]) ? spot : null;
       };
       if (lines === 1) yield afterLast(1);
       yield stacked(head);
       yield* [stacked(last), stacked(head, 1), stacked(head, -1)];
       yield* [afterLast(1), afterLast(-1), inLine(head, 1), inLine(head, -1)];
       yield* besideServer(place, size, geometry);
+      if (importance > IMPORTANCE.detail) yield* [inLine(last, 1), inLine(last, -1)];
     }
   }
 
