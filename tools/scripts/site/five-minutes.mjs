@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import MarkdownIt from 'markdown-it';
 import { allImports } from '../build/flat-imports.mjs';
 import { at } from '../build/paths.mjs';
-import { fiveMinutesPath, forDevServer, LANGUAGE_TAGS, pageHead, siteBar } from './page.mjs';
+import { fiveMinutesPath, forDevServer, LANGUAGE_TAGS, learnPath, pageHead, siteBar } from './page.mjs';
 import { figureTool } from './site-figures.mjs';
 
 /** @typedef {import('./page.mjs').Language} Language */
@@ -22,6 +22,24 @@ export function readFiveMinutes(language) {
   const markdown = readFileSync(at('course/content/five-minutes', `${language}.md`), 'utf8');
   const [heading = '', description = ''] = markdown.split(/[\r\n]+/);
   return { markdown, title: heading.replace('# ', ''), description };
+}
+
+/**
+ * The Markdown links to the sources of lessons and pages, so that its links also work on a code host.
+ *
+ * @type {(link: string, language: Language) => string}
+ */
+const addressOnSite = (link, language) =>
+  link
+    .replace(/^\.\.\/lessons\/(.+)\.yaml$/, (_, lesson) => learnPath(lesson, language))
+    .replace(/^\.\.\/\.\.\/\.\.\/www\/(index\.html)?/, './');
+
+/** @type {(markdown: string, language: Language) => string} */
+function render(markdown, language) {
+  const renderer = new MarkdownIt();
+  const normalizeLink = renderer.normalizeLink.bind(renderer);
+  renderer.normalizeLink = (link) => normalizeLink(addressOnSite(link, language));
+  return renderer.render(markdown);
 }
 
 /** The links in the article's only list are buttons. @param {string} html */
@@ -45,7 +63,7 @@ ${hints.map((name) => `<link rel="modulepreload" href="./${name}" />`).join('\n'
 ${siteBar({ root: './', language, current: 'fiveMinutes' })}
 <main>
 <article>
-${withButtons(new MarkdownIt().render(markdown))}</article>
+${withButtons(render(markdown, language))}</article>
 </main>
 </body>
 </html>

@@ -3,7 +3,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { readFiveMinutes } from '../../../tools/scripts/site/five-minutes.mjs';
-import { fiveMinutesPath } from '../../../tools/scripts/site/page.mjs';
+import { fiveMinutesPath, learnPath } from '../../../tools/scripts/site/page.mjs';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { faults } from '../support/axe.js';
 import { useSite } from '../support/harness.js';
@@ -205,9 +205,10 @@ test.each(LANGUAGES)(
       .poll(() => page.getAttribute('[property="og:title"]', 'content'))
       .toBe(readFiveMinutes(language).title);
     const urls = await page
-      .locator('article li a')
+      .locator('article a:not([href^="https:"])')
       .evaluateAll((links: HTMLAnchorElement[]) => links.map(({ href }) => href));
-    expect(urls).toHaveLength(3);
+    const lessons = ['snapshot-is-the-table', 'single-point-of-failure'].map((name) => learnPath(name, language));
+    expect(urls).toEqual([...lessons, '#resume', 'embed-builder.html'].map((path) => site.url + path));
     for (const url of urls) await expect(fetch(url), url).resolves.toHaveProperty('status', 200);
   },
 );
