@@ -10,7 +10,7 @@ import { Cluster } from '../../www/src/engine.js';
 import { en } from '../../www/src/i18n/en/index.js';
 import { type LessonRun, type Step, versusOf } from '../../www/src/scenario/lessons/lesson.js';
 import { moveTo } from '../../www/src/store/playback/pacing.js';
-import { pacedRun } from '../../www/src/store/playback/story.js';
+import { pacedRun } from '../../www/src/store/playback/run-ahead.js';
 import { lessonFor } from '../../www/src/store/sources/lessons.js';
 import { scenarioNames } from '../../www/src/store/sources/scenarios.js';
 import type { Source } from '../../www/src/store/sources/source.js';

@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
 import type { Cluster } from '../src/engine.js';
 import { moveTo } from '../src/store/playback/pacing.js';
-import { pacedRun } from '../src/store/playback/story.js';
+import { pacedRun } from '../src/store/playback/run-ahead.js';
 import { lessonFor } from '../src/store/sources/lessons.js';
 import type { Source } from '../src/store/sources/source.js';
 import { openCluster } from './open-cluster.js';

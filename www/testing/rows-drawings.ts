@@ -9,7 +9,7 @@ import { displayOf } from '../src/scenario/presentation/display.js';
 import { captionHighlights } from '../src/scenario/presentation/highlight.js';
 import { endOf, limitAt, momentAt, type Story } from '../src/scenario/presentation/story.js';
 import { moveTo } from '../src/store/playback/pacing.js';
-import { pacedRun } from '../src/store/playback/story.js';
+import { pacedRun } from '../src/store/playback/run-ahead.js';
 import { drawRows, type RowsDrawing, type RowsScene } from '../src/views/rows/rows.js';
 
 export const sourceOf = (text: string) => `show rows caption\n${text.replace(/^show .*/m, '').replaceAll('; ', '\n')}`;

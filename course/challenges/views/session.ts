@@ -2,7 +2,7 @@ import { batch, computed, signal } from '@preact/signals-core';
 import type { Run } from '../../../www/src/engine/run.js';
 import { hasReached, type Position, placeOf } from '../../../www/src/scenario/presentation/story.js';
 import { moveTo } from '../../../www/src/store/playback/pacing.js';
-import { buildStory, pacedRun } from '../../../www/src/store/playback/story.js';
+import { buildStory, pacedRun } from '../../../www/src/store/playback/run-ahead.js';
 import type { Source } from '../../../www/src/store/sources/source.js';
 import type { Store } from '../../../www/src/store/store.js';
 import { copyText } from '../../../www/src/util/clipboard.js';

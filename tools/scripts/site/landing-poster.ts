@@ -1,6 +1,6 @@
 // The picture that the first page shows until its figure has loaded. www/app/landing/hero.css lays it out.
 
-import { FIGURE, story } from '../../../www/app/landing/story.js';
+import { FIGURE, story } from '../../../www/app/landing/figure-text.js';
 import { moveLabels } from '../../../www/src/moves/labels.js';
 import { escaped } from '../../../www/src/publish/bake/page/html.js';
 import { asElement, runsIn } from '../../../www/src/publish/bake/recording.js';

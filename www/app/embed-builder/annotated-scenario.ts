@@ -23,7 +23,7 @@ import type { Position } from '../../src/scenario/presentation/story.js';
 import { isDefaultTitle } from '../../src/scenario/presentation/title.js';
 import { recordedError } from '../../src/scenario/recorded/reasons.js';
 import { RecordedRun } from '../../src/scenario/recorded/recorded-run.js';
-import { captionMoments } from '../../src/store/playback/story.js';
+import { captionMoments } from '../../src/store/playback/run-ahead.js';
 import { write } from '../../src/store/script/script-writer.js';
 import { openSource, type Source } from '../../src/store/sources/source.js';
 import { type Recording, shownRecording } from './run-link.js';

@@ -8,7 +8,7 @@ import type { Cluster } from '../../src/engine.js';
 import { recordFigure } from '../../src/publish/record-figure.js';
 import { parseSubject } from '../../src/scenario/presentation/caption-subject.js';
 import { withDisplay } from '../../src/scenario/presentation/display.js';
-import { captionMoments } from '../../src/store/playback/story.js';
+import { captionMoments } from '../../src/store/playback/run-ahead.js';
 import { sized } from '../../testing/sized.js';
 import { act, stage } from '../../testing/staged-posts.js';
 import { annotatedRecording, withRun } from './annotated-scenario.js';

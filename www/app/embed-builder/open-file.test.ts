@@ -6,7 +6,7 @@ import { withPlaced } from '../../src/publish/captions/annotations.js';
 import { shownText } from '../../src/publish/markdown/shown-text.js';
 import { recordFigure } from '../../src/publish/record-figure.js';
 import { displayOf, withDisplayLink } from '../../src/scenario/presentation/display.js';
-import { captionMoments } from '../../src/store/playback/story.js';
+import { captionMoments } from '../../src/store/playback/run-ahead.js';
 import { postUrl } from '../../src/store/sharing/embedding.js';
 import { recordingFile } from '../../src/store/sharing/recording-file.js';
 import { openCluster } from '../../testing/open-cluster.js';

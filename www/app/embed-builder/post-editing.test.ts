@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Cluster } from '../../src/engine.js';
 import { withPlaced } from '../../src/publish/captions/annotations.js';
 import { momentAt } from '../../src/scenario/presentation/story.js';
-import { buildStory, captionMoments, pacedRun } from '../../src/store/playback/story.js';
+import { buildStory, captionMoments, pacedRun } from '../../src/store/playback/run-ahead.js';
 import { readingMs, StoryPlayer } from '../../src/store/playback/story-player.js';
 import { markOutdatedSteps } from '../../src/store/playback/visible-state.js';
 import type { Source } from '../../src/store/sources/source.js';

@@ -9,7 +9,7 @@ import { displayOf, withDisplayLink } from '../../src/scenario/presentation/disp
 import { endOf } from '../../src/scenario/presentation/story.js';
 import { unzipped } from '../../src/scenario/recorded/figure-file.js';
 import { COMMANDS } from '../../src/store/commands/handlers.js';
-import { captionMoments, runAhead } from '../../src/store/playback/story.js';
+import { captionMoments, runAhead } from '../../src/store/playback/run-ahead.js';
 import { addressOf as sandboxLink } from '../../src/store/sharing/addresses.js';
 import { embeddedLink, embedHtml, postUrl } from '../../src/store/sharing/embedding.js';
 import type { Store } from '../../src/store/store.js';

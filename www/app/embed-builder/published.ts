@@ -10,7 +10,7 @@ import type { Caption } from '../../src/publish/captions/annotations.js';
 import { displayField, displayOf, withFigureLink } from '../../src/scenario/presentation/display.js';
 import { type Position, timeIn } from '../../src/scenario/presentation/story.js';
 import { hasActions } from '../../src/store/author-marks.js';
-import { captionMoments, resolveMoment } from '../../src/store/playback/story.js';
+import { captionMoments, resolveMoment } from '../../src/store/playback/run-ahead.js';
 import { linkToRun } from '../../src/store/sharing/link-text.js';
 import { lessonFor } from '../../src/store/sources/lessons.js';
 import { isTextFormInPlace, openSource, type Source } from '../../src/store/sources/source.js';

@@ -3,7 +3,7 @@ import { Random } from '../../../course/challenges/exercises/random.js';
 import type { RunState } from '../../src/engine/run.js';
 import { Cluster, STATUS } from '../../src/engine.js';
 import { withPlaced } from '../../src/publish/captions/annotations.js';
-import { captionMoments } from '../../src/store/playback/story.js';
+import { captionMoments } from '../../src/store/playback/run-ahead.js';
 import { openCluster } from '../../testing/open-cluster.js';
 import { seedsUpTo, sized } from '../../testing/sized.js';
 import { addressOf, type Choices, choicesFor, withCaptions } from './choices.js';

@@ -6,7 +6,7 @@ import { Cluster, RaftError } from '../../src/engine.js';
 import { displayField } from '../../src/scenario/presentation/display.js';
 import { isTooLong } from '../../src/store/author-marks.js';
 import { isLoadFailure } from '../../src/store/failure.js';
-import { captionMoments } from '../../src/store/playback/story.js';
+import { captionMoments } from '../../src/store/playback/run-ahead.js';
 import { layOut } from '../../src/store/script/layout-json.js';
 import { annotatedRecording, type Scripted, scriptOf, withRun } from './annotated-scenario.js';
 import { choicesFor, sourceOf } from './choices.js';

@@ -1,5 +1,5 @@
 import type { RaftPlayground } from '../../src/raft-playground.js';
-import { HEARTBEATS_MS } from './story.js';
+import { HEARTBEATS_MS } from './figure-text.js';
 
 /** Simulated time per real time. */
 const SPEED = 0.025;

@@ -7,8 +7,8 @@ import { SECTIONS } from '../address.js';
 import { resumeHash } from '../challenges/attempts.js';
 import { exposeAsRaft } from '../console.js';
 import { finishedAll, followProgress } from '../progress.js';
+import { FIGURE, story } from './figure-text.js';
 import { showHeartbeats } from './heartbeats.js';
-import { FIGURE, story } from './story.js';
 
 const MOVES_BEFORE_ARTICLE = 3;
 

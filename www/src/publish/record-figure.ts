@@ -13,7 +13,7 @@ import { recordedError } from '../scenario/recorded/reasons.js';
 import { type RecordOptions, record } from '../scenario/recorded/record.js';
 import { optionsIn, optionsInFile } from '../scenario/text-form/options.js';
 import { type Attributes, figureOf } from '../shell/markup.js';
-import { runAhead } from '../store/playback/story.js';
+import { runAhead } from '../store/playback/run-ahead.js';
 import { checkStory } from '../store/queries/consistency-check.js';
 import { shownBranch } from '../store/sharing/shown-branch.js';
 import { onlyTextForm } from '../store/sources/file-text.js';

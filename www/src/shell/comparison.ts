@@ -1,7 +1,7 @@
 import { effect, untracked } from '@preact/signals-core';
 import type { Run } from '../engine/run.js';
 import { endOf, placeOf, type Story } from '../scenario/presentation/story.js';
-import { resolveMoment } from '../store/playback/story.js';
+import { resolveMoment } from '../store/playback/run-ahead.js';
 import type { Store } from '../store/store.js';
 
 /** Keeps a second store, which shows the scenario without its rule, at the same moment as the first. */

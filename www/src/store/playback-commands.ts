@@ -8,7 +8,7 @@ import { hasReached, parseMoment } from '../scenario/presentation/story.js';
 import type { Commands } from './commands/commands.js';
 import { moveTo, positionOf } from './playback/pacing.js';
 import type { Player } from './playback/player.js';
-import { captionMoments, pacedRun, resolveMoment } from './playback/story.js';
+import { captionMoments, pacedRun, resolveMoment } from './playback/run-ahead.js';
 import type { Store } from './store.js';
 
 type PlaybackCommand =

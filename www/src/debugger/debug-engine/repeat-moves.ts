@@ -4,7 +4,7 @@
 import type { Cluster } from '../../engine.js';
 import type { Breakpoints, RepeatStep, RunMove } from '../../store/breakpoints/breakpoints.js';
 import { moveTo, positionOf } from '../../store/playback/pacing.js';
-import { pacedRun } from '../../store/playback/story.js';
+import { pacedRun } from '../../store/playback/run-ahead.js';
 
 /** Lets `repeat` follow each step, action and move. `onMove` gets the number of a move's steps before the first is repeated. */
 export function repeatStepsAndMoves(

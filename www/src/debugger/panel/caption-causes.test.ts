@@ -8,7 +8,7 @@ import {
   withDisplay,
   withDisplayLink,
 } from '../../scenario/presentation/display.js';
-import { captionMoments } from '../../store/playback/story.js';
+import { captionMoments } from '../../store/playback/run-ahead.js';
 import { openSource } from '../../store/sources/source.js';
 import { subjectOf } from './moment.js';
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
-import { captionMoments } from '../../store/playback/story.js';
+import { captionMoments } from '../../store/playback/run-ahead.js';
 import { subjectOf } from './moment.js';
 
 const UNANSWERED = 'write x = 2 nowait; crash S1; elect S2';

@@ -5,7 +5,7 @@ import { isCandidate, isUp } from '../../analysis/reach/connectivity.js';
 import type { Run } from '../../engine/run.js';
 import type { UserMove } from '../../moves/user-move.js';
 import { z } from '../phrases/chinese.js';
-import { capitalise } from '../phrases/counts.js';
+import { asSubject } from '../phrases/counts.js';
 import { describeState } from './cluster.js';
 import { describeStepDown } from './elections.js';
 import { describeUnreached } from './links.js';
@@ -29,9 +29,9 @@ const en = {
   keptPromise: 'The server does not time out, because the leader’s lease relies on it.',
   noElection: 'No election has started.',
   onlyPreVotes: (servers: string, count: number) =>
-    `${capitalise(servers, count)} asked for pre-votes, but started no election.`,
+    `${asSubject(servers, count)} asked for pre-votes, but started no election.`,
   elections: (count: number, won: number) => `There were ${count} elections, and ${won || 'none'} had a winner.`,
-  startedElection: (servers: string, count: number) => `${capitalise(servers, count)} started an election.`,
+  startedElection: (servers: string, count: number) => `${asSubject(servers, count)} started an election.`,
   keepsChanging: (count: number) =>
     `Leadership keeps changing: ${count} ${count === 1 ? 'election' : 'elections'} since this press.`,
   restartedLeader: (server: string) => `${server} crashed, and restarted as a follower.`,

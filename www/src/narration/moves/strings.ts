@@ -6,7 +6,7 @@ import type { Tally } from '../../analysis/reach/connectivity.js';
 import type { UserMove } from '../../moves/user-move.js';
 import { capitalize } from '../../util/capitalize.js';
 import { z } from '../phrases/chinese.js';
-import { capitalise, copies, list, NOUNS, NOUNS_ZH, outOf, spellOut, totalZh } from '../phrases/counts.js';
+import { asSubject, copies, list, NOUNS, NOUNS_ZH, outOf, spellOut, totalZh } from '../phrases/counts.js';
 import { whyRefused } from '../phrases/votes.js';
 
 export type Answer = 'waiting' | Reply['answer'];
@@ -131,9 +131,9 @@ export const en = {
   othersWait: 'The others wait for a heartbeat.',
   noLeader: 'There is no leader yet.',
   askForVotes: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${count === 1 ? 'asks' : 'ask'} for votes.`,
+    `${asSubject(servers, count)} ${count === 1 ? 'asks' : 'ask'} for votes.`,
   turnedAway: (servers: string, count: number, isPreVote: boolean) =>
-    `${whyRefused.en({ why: 'heardLeader', voters: capitalise(servers, count), count, isPast: true })}, and ${isPreVote ? 'refused' : 'ignored'} its first request.`,
+    `${whyRefused.en({ why: 'heardLeader', voters: asSubject(servers, count), count, isPast: true })}, and ${isPreVote ? 'refused' : 'ignored'} its first request.`,
   noWinner: 'There is still no leader, because no server has won enough votes.',
   electionLost: (server: string, isPreVote: boolean, why: LostElectionCause, refusers: string, count: number) =>
     `${server} lost its ${isPreVote ? 'pre-vote' : 'election'}: ${
@@ -146,7 +146,7 @@ export const en = {
           }[why]
     }.`,
   splitVote: (servers: string, count: number) =>
-    `${capitalise(servers, count)} split the vote, and nobody won that election.`,
+    `${asSubject(servers, count)} split the vote, and nobody won that election.`,
   preVoteFailed: (server: string, leader: string) => `${server}’s pre-vote failed, and ${leader} still leads.`,
   newLeader: (server: string) => `${server} is the new leader.`,
   newLeaderWith: (server: string, entry: string) => `${server} is the new leader, and still has ${entry}.`,
@@ -166,12 +166,12 @@ export const en = {
   deposed: (server: string) => `${server} still thinks it leads.`,
   withoutMajority: (server: string) => `${server} still thinks it leads, but has no majority.`,
   twoLeaders: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${count === 2 ? 'both' : 'all'} lead, and each can confirm writes without the ${count === 2 ? 'other' : 'others'}.`,
+    `${asSubject(servers, count)} ${count === 2 ? 'both' : 'all'} lead, and each can confirm writes without the ${count === 2 ? 'other' : 'others'}.`,
   /** Only a post gives the cause. */
   stepsDown: (server: string, _cause: StepDown, _name: (id: number) => string) => `${server} steps down.`,
   unreached: (servers: string, leader: string) => `The leader, ${leader}, cannot reach ${servers}.`,
   cutOff: (servers: string, leader: string, count: number) =>
-    `${capitalise(servers, count)} cannot reach the leader, ${leader}.`,
+    `${asSubject(servers, count)} cannot reach the leader, ${leader}.`,
   waitsForLeader: (server: string, leader: string) => `${server} has not heard from the leader, ${leader}, yet.`,
   behind: (server: string, leader: string) => `${server} does not have all of ${leader}’s log yet.`,
   lostEntries: (server: string, leader: string) =>
@@ -185,11 +185,11 @@ export const en = {
   needsWrite: (leader: string) => `${leader} can commit its older entries only together with a new write.`,
   compacting: 'The snapshot is being written.',
   compacted: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${count === 1 ? 'replaces the applied part of its log' : 'replace the applied part of their logs'} with a snapshot.`,
+    `${asSubject(servers, count)} ${count === 1 ? 'replaces the applied part of its log' : 'replace the applied part of their logs'} with a snapshot.`,
   keeping: (servers: string, count: number, kept: readonly [first: number, last: number] | undefined) =>
-    `${capitalise(servers, count)} ${count === 1 ? 'takes a snapshot, but keeps' : 'take snapshots, but keep'} ${!kept ? 'their last entries' : kept[0] === kept[1] ? `entry ${kept[0]}` : `entries ${kept[0]} to ${kept[1]}`}.`,
+    `${asSubject(servers, count)} ${count === 1 ? 'takes a snapshot, but keeps' : 'take snapshots, but keep'} ${!kept ? 'their last entries' : kept[0] === kept[1] ? `entry ${kept[0]}` : `entries ${kept[0]} to ${kept[1]}`}.`,
   restoring: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${count === 1 ? 'is' : 'are'} still restoring a snapshot.`,
+    `${asSubject(servers, count)} ${count === 1 ? 'is' : 'are'} still restoring a snapshot.`,
   needsAnotherSnapshot: (server: string, leader: string, index: number) =>
     `${server} needs entry ${index} next, which ${leader} has discarded, so another snapshot must follow.`,
   notCompacted: 'No log has become shorter.',
@@ -199,16 +199,15 @@ export const en = {
   notAdded: (server: string) => `${server} has not been added to the cluster.`,
   silentLearner: (server: string) => `${server} is a learner, and gets no vote while it does not answer.`,
   replaced: (leaving: string, joining: string, count: number) =>
-    `${capitalise(joining, count)} ${count === 1 ? 'has' : 'have'} replaced ${leaving}.`,
+    `${asSubject(joining, count)} ${count === 1 ? 'has' : 'have'} replaced ${leaving}.`,
   noVoteYet: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${count === 1 ? 'has' : 'have'} no vote yet.`,
+    `${asSubject(servers, count)} ${count === 1 ? 'has' : 'have'} no vote yet.`,
   learning: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${count === 1 ? 'gets a copy of the log, and has' : 'get copies of the log, and have'} no vote yet.`,
-  votes: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${count === 1 ? 'has' : 'have'} a vote now.`,
+    `${asSubject(servers, count)} ${count === 1 ? 'gets a copy of the log, and has' : 'get copies of the log, and have'} no vote yet.`,
+  votes: (servers: string, count: number) => `${asSubject(servers, count)} ${count === 1 ? 'has' : 'have'} a vote now.`,
   demoted: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${count === 1 ? 'keeps' : 'keep'} the log, without a vote.`,
-  removed: (servers: string, count: number) => `${capitalise(servers, count)} ${count === 1 ? 'is' : 'are'} removed.`,
+    `${asSubject(servers, count)} ${count === 1 ? 'keeps' : 'keep'} the log, without a vote.`,
+  removed: (servers: string, count: number) => `${asSubject(servers, count)} ${count === 1 ? 'is' : 'are'} removed.`,
   needs: (tally: Tally) => `A write now needs ${outOf(tally.need, tally)}.`,
   changeOpen: 'The change is not complete yet.',
   changeEnded: 'That ends the membership change, which can no longer be completed.',
@@ -217,7 +216,7 @@ export const en = {
   unaware: (servers: string, count: number) =>
     count === 1
       ? `${servers} does not know that it was removed, and asks for votes.`
-      : `${capitalise(servers, count)} do not know that they were removed, and ask for votes.`,
+      : `${asSubject(servers, count)} do not know that they were removed, and ask for votes.`,
 
   copies: copies.en,
   copiesAmong: (owner: string, { have, total, of }: Tally) => {
@@ -226,7 +225,7 @@ export const en = {
     return `${have} of ${owner}’s ${total} ${noun}s ${have === 1 ? 'has' : 'have'} a copy.`;
   },
   stillWriting: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${count === 1 ? 'is' : 'are'} still writing it.`,
+    `${asSubject(servers, count)} ${count === 1 ? 'is' : 'are'} still writing it.`,
   hadNoLeader: 'There was no leader yet.',
   didNotLead: (server: string) => `${server} was not the leader.`,
   wasDown: (server: string) => `${server} was down.`,

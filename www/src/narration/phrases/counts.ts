@@ -40,8 +40,8 @@ export const listServers = {
     names.length > MAX_NAMES ? `${areAll ? '全部 ' : ''}${names.length} 个节点` : names.join('、'),
 };
 
-/** Capitalises a count such as “five servers” for the start of a sentence. Server names stay as they are. */
-export const capitalise = (servers: string, count: number): string =>
+/** Servers as the subject that begins a sentence. A count such as “five servers” gets a capital letter, and server names stay as they are. */
+export const asSubject = (servers: string, count: number): string =>
   count > MAX_NAMES ? capitalize(servers) : servers;
 
 const isAlone = ({ have, total, of }: Tally): boolean => have === 1 && total === 1 && of === 'servers';

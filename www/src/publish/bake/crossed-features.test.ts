@@ -14,7 +14,7 @@ import { endOf, startOf } from '../../scenario/presentation/story.js';
 import { optionsIn } from '../../scenario/text-form/options.js';
 import { isAction, outline } from '../../scenario/text-form/outline.js';
 import { parse } from '../../scenario/text-form/parser/parse.js';
-import { captionMoments } from '../../store/playback/story.js';
+import { captionMoments } from '../../store/playback/run-ahead.js';
 import type { Language } from '../../util/language.js';
 import { sequenceOf, traceOf } from '../../views/sequence/rows.js';
 import { record } from '../markdown/recorder.js';

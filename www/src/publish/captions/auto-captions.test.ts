@@ -9,7 +9,7 @@ import { MAX_HASH } from '../../engine/formats/link.js';
 import { type Action, type Cluster, STATUS } from '../../engine.js';
 import type { Language } from '../../i18n/index.js';
 import { AutomaticRequests } from '../../store/live/automatic-requests.js';
-import { captionMoments } from '../../store/playback/story.js';
+import { captionMoments } from '../../store/playback/run-ahead.js';
 import { BranchBook } from '../../store/runs/branches.js';
 import { UndoStack } from '../../store/runs/undo-stack.js';
 import { embedPageUrl } from '../../store/sharing/embedding.js';

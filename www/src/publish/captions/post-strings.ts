@@ -5,7 +5,7 @@ import type { LostElectionCause, Reply } from '../../analysis/milestones/index.j
 import type { Tally } from '../../analysis/reach/connectivity.js';
 import { isRefusal } from '../../narration/moves/strings.js';
 import { z } from '../../narration/phrases/chinese.js';
-import { capitalise, list, NOUNS, outOf, spellOut, totalZh } from '../../narration/phrases/counts.js';
+import { asSubject, list, NOUNS, outOf, spellOut, totalZh } from '../../narration/phrases/counts.js';
 import { type OverwriteText, overwritten } from '../../narration/phrases/logs.js';
 import { whyRefused } from '../../narration/phrases/votes.js';
 import { capitalize } from '../../util/capitalize.js';
@@ -134,23 +134,23 @@ const en = {
   noRunningLeader: 'No leader is running.',
   stillLoses: (rate?: string) => `The network still loses ${rate ?? 'some'} of its messages.`,
   unavailable: 'The cluster is unavailable.',
-  down: (servers: string, count: number) => `${capitalise(servers, count)} ${by(count, 'is', 'are')} down.`,
-  paused: (servers: string, count: number) => `${capitalise(servers, count)} ${by(count, 'is', 'are')} paused.`,
+  down: (servers: string, count: number) => `${asSubject(servers, count)} ${by(count, 'is', 'are')} down.`,
+  paused: (servers: string, count: number) => `${asSubject(servers, count)} ${by(count, 'is', 'are')} paused.`,
   candidates: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${by(count, 'is asking', 'are asking')} for votes.`,
+    `${asSubject(servers, count)} ${by(count, 'is asking', 'are asking')} for votes.`,
   cutOffCandidates: (servers: string, count: number, leader: string, term: number) =>
-    `${capitalise(servers, count)} ${by(count, 'is', 'are')} still cut off from ${leader}, and ${by(count, 'is a candidate in', 'are candidates, up to')} term ${term}.`,
+    `${asSubject(servers, count)} ${by(count, 'is', 'are')} still cut off from ${leader}, and ${by(count, 'is a candidate in', 'are candidates, up to')} term ${term}.`,
   linksStillCut: (links: string[]) =>
     `The ${by(links.length, 'link', 'links')} ${list(links)} ${by(links.length, 'is', 'are')} cut.`,
   lackEntries: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${by(count, 'lacks', 'lack')} committed entries.`,
+    `${asSubject(servers, count)} ${by(count, 'lacks', 'lack')} committed entries.`,
   wasUnsafe: 'This run has broken a guarantee of Raft.',
   captionsEnd: 'The captions end here, but the run goes on.',
 
   statusChanges(changes: StatusChange[]) {
     const clauses = changes.map(
       ({ type, servers, count }, i) =>
-        `${i === 0 ? capitalise(servers, count) : servers} ${by(count, type === 'crash' ? 'crashes' : `${type}s`, type)}`,
+        `${i === 0 ? asSubject(servers, count) : servers} ${by(count, type === 'crash' ? 'crashes' : `${type}s`, type)}`,
     );
     return `${clauses.join(', and ')}.`;
   },
@@ -180,9 +180,9 @@ const en = {
   timesOutAnd: (server: string, { type }: Timeout) =>
     `${server} ${type === 'again' ? 'times out again' : type === 'noHeartbeat' ? 'hears no heartbeat, times out' : 'times out'}, and`,
   splitVote: (servers: string, count: number, term: number) =>
-    `${capitalise(servers, count)} are candidates at once and split the vote, so nobody wins term ${term}.`,
+    `${asSubject(servers, count)} are candidates at once and split the vote, so nobody wins term ${term}.`,
   joinSplitVote: (servers: string, count: number, term: number) =>
-    `${capitalise(servers, count)} ${by(count, 'times', 'time')} out too. The vote splits, so nobody wins term ${term}.`,
+    `${asSubject(servers, count)} ${by(count, 'times', 'time')} out too. The vote splits, so nobody wins term ${term}.`,
   cannotWin: (tally: Tally) => `It cannot win, because it reaches only ${some(tally)}.`,
   refuseVote({
     candidate,
@@ -192,7 +192,7 @@ const en = {
     count,
   }: Refusal<'logBehind' | 'leaderAlive' | 'heardLeader' | 'isLeader'>) {
     const verb = why === 'logBehind' || isPreVote ? 'refuse' : 'ignore';
-    return `${whyRefused.en({ why, voters: capitalise(voters, count), count })}, so ${by(count, `it ${verb}s`, `they ${verb}`)} ${candidate}’s ${isPreVote ? 'pre-vote' : 'vote'} request.`;
+    return `${whyRefused.en({ why, voters: asSubject(voters, count), count })}, so ${by(count, `it ${verb}s`, `they ${verb}`)} ${candidate}’s ${isPreVote ? 'pre-vote' : 'vote'} request.`;
   },
   loses({ candidate, isPreVote, why, voters, count }: Refusal<LostElectionCause>) {
     const own = {
@@ -268,7 +268,7 @@ const en = {
     ];
   },
   compact: (servers: string, count: number, index: number | undefined) =>
-    `${capitalise(servers, count)} ${by(count, 'compacts its log', 'compact their logs')}: a snapshot replaces ${index === undefined ? 'the applied entries' : index === 1 ? 'entry 1' : `the entries up to ${index}`}.`,
+    `${asSubject(servers, count)} ${by(count, 'compacts its log', 'compact their logs')}: a snapshot replaces ${index === undefined ? 'the applied entries' : index === 1 ? 'entry 1' : `the entries up to ${index}`}.`,
   startsRestore: (server: string, index: number) =>
     `${server} starts to restore the snapshot, which covers the log up to entry ${index}.`,
   endsRestore: (server: string, index: number) => `${server} has restored the snapshot up to entry ${index}.`,
@@ -277,10 +277,10 @@ const en = {
   sendsAgain: (leader: string, index: number) => `${leader} sends entry ${index} again, to the servers that lack it.`,
   commits: (leader: string, index: number) => `${leader} now has enough acknowledgements, and commits entry ${index}.`,
   catchUp: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${by(count, 'gets the entries that it', 'get the entries that they')} missed.`,
+    `${asSubject(servers, count)} ${by(count, 'gets the entries that it', 'get the entries that they')} missed.`,
 
   joinAsLearners: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${by(count, 'joins as a learner, and does', 'join as learners, and do')} not vote yet.`,
+    `${asSubject(servers, count)} ${by(count, 'joins as a learner, and does', 'join as learners, and do')} not vote yet.`,
   jointBegins: (outgoing: string[], incoming: string[]) =>
     `Joint consensus begins. Every decision now needs a majority of the old voters (${list(outgoing)}) and a majority of the new ones (${list(incoming)}).`,
   changed({ added, removed, demoted, hasCaughtUp, wasJoint }: MembershipChange) {
@@ -301,7 +301,7 @@ const en = {
   changeLost: (leader: string) => `The membership change that ${leader} appended is lost.`,
   commitsOther: (index: number) => `A different entry is committed at index ${index}.`,
   stillVote: (servers: string, count: number) =>
-    `${capitalise(servers, count)} ${by(count, 'is still a voter', 'are still voters')}.`,
+    `${asSubject(servers, count)} ${by(count, 'is still a voter', 'are still voters')}.`,
   quorumNow: ({ need, total }: Tally) =>
     total === 1 ? 'One voter is left.' : `A commit now needs ${need} of ${total} voters.`,
 };

@@ -12,7 +12,7 @@ import { targetsOf } from '../../scenario/presentation/highlight.js';
 import { leadership } from '../../scenario/text-form/compiler/trial.js';
 import { optionLines } from '../../scenario/text-form/parser/option-lines.js';
 import type { Script } from '../../scenario/text-form/script.js';
-import { runAhead } from '../../store/playback/story.js';
+import { runAhead } from '../../store/playback/run-ahead.js';
 import { linesOf, openSource, type Source } from '../../store/sources/source.js';
 import { type FigureAttributes, readFigure } from '../record-figure.js';
 import { keptRowWarnings } from './kept-rows.js';

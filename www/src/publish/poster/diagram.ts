@@ -10,7 +10,7 @@ import { pictureOf } from '../../views/diagram/figure.js';
 import { Geometry, gutterFor, NOTHING } from '../../views/diagram/geometry.js';
 import { History } from '../../views/diagram/history.js';
 import { sceneOf } from '../../views/diagram/scene.js';
-import { captionViewport, historyAfter } from '../../views/diagram/story.js';
+import { captionViewport, historyAfter } from '../../views/diagram/story-viewport.js';
 import { framing } from '../../views/diagram/viewport.js';
 import { describeDiagram } from './alternative.js';
 import type { Block } from './blocks.js';

@@ -9,7 +9,7 @@ import { chineseError } from '../../i18n/zh/errors.js';
 import { compileButtons } from '../../moves/press.js';
 import { takeOver } from '../../moves/take-over.js';
 import { narratePress } from '../../narration/moves/button-press.js';
-import { captionMoments } from '../../store/playback/story.js';
+import { captionMoments } from '../../store/playback/run-ahead.js';
 import { compileText, parse } from './index.js';
 
 const lines = (text: string): string => text.replaceAll(' / ', '\n');

@@ -17,7 +17,7 @@ import { failureOf, isLoadFailure, loadModule } from '../failure.js';
 import type { MovePlayback, Original } from '../playback/moves.js';
 import { moveTo, positionOf } from '../playback/pacing.js';
 import type { Playback } from '../playback/playback.js';
-import { pacedRun } from '../playback/story.js';
+import { pacedRun } from '../playback/run-ahead.js';
 import type { Store } from '../store.js';
 
 /** A move during playback forks the run, and the engine limits the branches. After this many, play goes on in a new cluster. */

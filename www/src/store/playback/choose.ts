@@ -6,7 +6,7 @@ import type { Store } from '../store.js';
 import { FreePlayback } from './free.js';
 import { moveTo, positionOf } from './pacing.js';
 import type { Playback } from './playback.js';
-import { pacedRun, runAhead } from './story.js';
+import { pacedRun, runAhead } from './run-ahead.js';
 import { StoryPlayback } from './story-playback.js';
 
 /** Chooses how each run of a store is played, from the element's markup. */

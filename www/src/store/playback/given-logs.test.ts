@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import { FROM_LOGS, type Story, startOf } from '../../scenario/presentation/story.js';
 import { openSource } from '../sources/source.js';
-import { runAhead } from './story.js';
+import { runAhead } from './run-ahead.js';
 
 const TEXT = 'logs 1 2 | 1 1 1 | 1 2\ntimeout S2 nowait\nwait for vote to arrive\n> S1 refuses.';
 const FIGURE = { show: 'ring', controls: true, compare: false, loop: false, isLesson: false, start: null, end: null };

@@ -9,7 +9,7 @@ import { pageError } from '../../scenario/reasons.js';
 import { lessonFor, type RunLesson, rememberLesson } from '../sources/lessons.js';
 import { lessonOf, scenarioJson, scenarioNames } from '../sources/scenarios.js';
 import { moveTo, type PacedRun, positionOf } from './pacing.js';
-import { buildStory, captionMoments, pacedRun, resolveMoment } from './story.js';
+import { buildStory, captionMoments, pacedRun, resolveMoment } from './run-ahead.js';
 
 /**
  * The limit on the search for a lesson's steps. The longest lesson needs 26,000. It is lower with `npm run dev`, where

@@ -5,7 +5,7 @@ import type { Run } from '../../engine/run.js';
 import { stateBefore, type UserMove } from '../../moves/user-move.js';
 import type { Knot, Position } from '../../scenario/presentation/story.js';
 import { MAX_SPAN, planPace, positionOf } from './pacing.js';
-import { pacedRun } from './story.js';
+import { pacedRun } from './run-ahead.js';
 
 /** The speed for which `planPace` plans. */
 export const PLANNED_SPEED = 0.04;

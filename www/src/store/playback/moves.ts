@@ -15,7 +15,7 @@ import { PLANNED_SPEED, planMovePace } from './move-pace.js';
 import { moveTo, positionOf } from './pacing.js';
 import { Playback } from './playback.js';
 import { MAX_SPEED } from './player.js';
-import { pacedRun } from './story.js';
+import { pacedRun } from './run-ahead.js';
 
 export { takeOver } from '../../moves/take-over.js';
 export { narrate } from '../../narration/moves/narrate.js';

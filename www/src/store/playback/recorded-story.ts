@@ -1,6 +1,6 @@
 import type { RecordedRun } from '../../scenario/recorded/recorded-run.js';
 import { rememberLesson } from '../sources/lessons.js';
-import { buildStory, pacedRun } from './story.js';
+import { buildStory, pacedRun } from './run-ahead.js';
 
 /** Makes the recorded captions the run's story, and leaves the run at its first step. */
 export function withRecordedStory(run: RecordedRun): RecordedRun {

@@ -1,13 +1,13 @@
 // @module-tag basic
 
 import { describe, expect, test } from 'vitest';
-import { story as landingText } from '../../../app/landing/story.js';
+import { story as landingText } from '../../../app/landing/figure-text.js';
 import { STATUS } from '../../engine.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import { momentAt, type Story } from '../../scenario/presentation/story.js';
 import { optionsIn } from '../../scenario/text-form/options.js';
 import { openSource, type Source } from '../sources/source.js';
-import { pacedRun, runAhead } from './story.js';
+import { pacedRun, runAhead } from './run-ahead.js';
 import { StoryPlayer } from './story-player.js';
 
 const FIGURE = { show: 'ring', controls: true, compare: false, loop: false, isLesson: false, start: null, end: null };

@@ -4,7 +4,7 @@ import type { Run } from '../../engine/run.js';
 import { onSettledChange } from '../../engine/settled-change.js';
 import { PlayableRun } from '../live/playable.js';
 import { type Going, Player } from '../playback/player.js';
-import { pacedRun } from '../playback/story.js';
+import { pacedRun } from '../playback/run-ahead.js';
 import { StoryPlayer } from '../playback/story-player.js';
 import { showError } from '../show-failure.js';
 import type { Store } from '../store.js';

@@ -5,7 +5,7 @@ import type { Story } from '../../scenario/presentation/story.js';
 import { pageError } from '../../scenario/reasons.js';
 import { lessonStory, scriptedRun, withScriptCut } from '../playback/lesson-story.js';
 import { positionOf } from '../playback/pacing.js';
-import { buildStory, pacedRun } from '../playback/story.js';
+import { buildStory, pacedRun } from '../playback/run-ahead.js';
 import { rememberLesson } from './lessons.js';
 import { baselineJson, lessonOf } from './scenarios.js';
 import type { Source } from './source.js';

@@ -8,7 +8,7 @@ import { zh } from '../../i18n/zh/index.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import { record } from '../../scenario/recorded/record.js';
 import { RecordedRun } from '../../scenario/recorded/recorded-run.js';
-import { runAhead } from '../playback/story.js';
+import { runAhead } from '../playback/run-ahead.js';
 import { openFile } from './files.js';
 import { lessonFor } from './lessons.js';
 import { openSource } from './source.js';

@@ -15,7 +15,7 @@ import { OVERVIEW_HEIGHT, Overview, type OverviewState } from './overview.js';
 import { paint } from './paint.js';
 import type { Picture, PictureWords } from './picture.js';
 import { sceneOf } from './scene.js';
-import { captionViewport } from './story.js';
+import { captionViewport } from './story-viewport.js';
 import {
   DEFAULT_SPAN,
   fitted,

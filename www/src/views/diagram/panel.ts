@@ -9,7 +9,7 @@ import type { Picture } from '../../ui/graphics/caption.js';
 import type { PanelContext, RunMount, RunPanel } from '../../ui/panel.js';
 import { EventFeed, KEPT_EVENTS } from './feed.js';
 import { type DiagramStrings, SpaceTimeView, type ViewState } from './space-time.js';
-import { historyAfter } from './story.js';
+import { historyAfter } from './story-viewport.js';
 
 const viewState = objectWith<ViewState>({
   chosen: is.integer(-1),

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { atLessonStep } from '../../../testing/lesson-step.js';
 import { en } from '../../i18n/en/index.js';
 import { moveTo } from '../../store/playback/pacing.js';
-import { pacedRun } from '../../store/playback/story.js';
+import { pacedRun } from '../../store/playback/run-ahead.js';
 import { openBaseline } from '../../store/sources/contrast-source.js';
 import { lessonFor } from '../../store/sources/lessons.js';
 import { ANYWHERE } from './drawing.js';

@@ -17,7 +17,7 @@ import { serverNames, withNames } from '../../i18n/named.js';
 import { designLabels } from '../../sandbox/baseline/labels.js';
 import { type Highlight, parseHighlight, reveals, targetsOf } from '../../scenario/presentation/highlight.js';
 import { moveTo } from '../../store/playback/pacing.js';
-import { pacedRun } from '../../store/playback/story.js';
+import { pacedRun } from '../../store/playback/run-ahead.js';
 import { RunSummary } from '../../store/runs/run-summary.js';
 import { openBaseline } from '../../store/sources/contrast-source.js';
 import { lessonFor } from '../../store/sources/lessons.js';

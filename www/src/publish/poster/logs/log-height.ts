@@ -3,7 +3,7 @@
 import { drawnServers, readMembership } from '../../../analysis/cluster/membership.js';
 import { reveals } from '../../../scenario/presentation/highlight.js';
 import { measure } from '../../../ui/graphics/text.js';
-import { readStoryLogs } from '../../../views/logs/post/story.js';
+import { readStoryLogs } from '../../../views/logs/post/story-logs.js';
 import { commitsOf } from '../../../views/shared/logs/commits.js';
 import { linesOfLabel } from '../../../views/shared/logs/labels.js';
 import { contextAt } from '../../../views/shared/logs/step-context.js';

@@ -17,7 +17,7 @@ import { measure } from '../../../ui/graphics/text.js';
 import { describeStory } from './description.js';
 import type { Facts, Instant } from './facts.js';
 import { Canvas } from './paint/canvas.js';
-import { paintStory } from './paint/story.js';
+import { paintStory } from './paint/story-marks.js';
 import { HEIGHT, NAME_FONT } from './plan/layout.js';
 import type { Plan, View } from './plan/plan.js';
 import { Planner } from './plan/planner.js';

@@ -20,7 +20,7 @@ import {
   widthsOf,
   windowAt,
 } from './plan.js';
-import { indexesIn } from './story.js';
+import { indexesIn } from './story-logs.js';
 
 /** Every entry of a log of this length is in view, if only as its term. */
 const SHORT_LOG = 9;

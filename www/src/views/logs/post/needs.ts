@@ -8,7 +8,7 @@ import { cellsOf, type LogRow, revealedMarks } from '../../../scenario/presentat
 import type { LogHistory } from '../../shared/logs/log-history.js';
 import { readLogs } from '../../shared/logs/read.js';
 import type { StepContext } from '../../shared/logs/step-context.js';
-import { addEntry, columnAt, type StoryColumn, type StoryLogs, type Subjects, subjectsAt } from './story.js';
+import { addEntry, columnAt, type StoryColumn, type StoryLogs, type Subjects, subjectsAt } from './story-logs.js';
 
 /** This many columns are read on each side of a wanted one, which is more than a window has. */
 const REACH = 40;

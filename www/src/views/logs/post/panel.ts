@@ -29,7 +29,7 @@ import {
   windowFrom,
 } from './plan.js';
 import { type DrawnLogs, logsAt } from './step.js';
-import { readStoryLogs, type StoryLogs, standingMarks } from './story.js';
+import { readStoryLogs, type StoryLogs, standingMarks } from './story-logs.js';
 import { legendItem, tableOf } from './table.js';
 
 /** How far the logs are scrolled for each column. */

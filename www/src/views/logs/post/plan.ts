@@ -6,7 +6,7 @@ import { fittedNames } from '../../../ui/graphics/names.js';
 import { wrapped } from '../../../ui/graphics/text.js';
 import { linesOfLabel } from '../../shared/logs/labels.js';
 import type { Span } from '../axis.js';
-import type { StoryColumn, StoryEntry, StoryLogs } from './story.js';
+import type { StoryColumn, StoryEntry, StoryLogs } from './story-logs.js';
 
 /** The size of terms, struck commands, indexes and the legend. */
 export const SMALL = 11;

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { Cluster } from '../../engine.js';
 import { endOf, momentAt, placeOf } from '../../scenario/presentation/story.js';
 import { MAX_SPAN } from './pacing.js';
-import { pacedRun, runAhead } from './story.js';
+import { pacedRun, runAhead } from './run-ahead.js';
 import { StoryPlayer } from './story-player.js';
 
 const FIGURE = { show: 'ring', controls: true, compare: false, loop: false, isLesson: false, start: null, end: null };
