@@ -14,7 +14,7 @@ export interface Attempt {
   isEnded?: boolean;
 }
 
-/** Of all attempts, in characters. Browsers allow about five million for the whole site. */
+/** The limit for all attempts together, in characters. Browsers allow about five million for the whole site. */
 const MAX_LENGTH = 1_000_000;
 
 export const attempts = new StoredList<Attempt>({

@@ -9,10 +9,10 @@ import { EMPTY_INDEX, type Entry, LEVELS, loadIndex, nextOf, type Result, stored
 import { STRINGS, type Strings } from './strings.js';
 import type { View } from './view.js';
 
-/** The text of a file goes into the address, so that a reload and a link keep it. */
+/** Limits a challenge file, because its text goes into the address so that a reload and a link keep it. */
 const MAX_FILE_KB = 100;
 
-/** All challenges with the user's progress, and the ways to the exercises and to a file. */
+/** Lists all challenges with the user's progress, links to the exercises, and opens a challenge from a file. */
 export class ListView implements View {
   readonly #redraw: () => void;
   #index = EMPTY_INDEX;
@@ -94,7 +94,7 @@ export class ListView implements View {
     if (!file) return;
     const isTooLarge = file.size > MAX_FILE_KB * 1000;
     const text = isTooLarge ? null : await readText(file).catch(() => null);
-    // The same file can be chosen again once it is corrected.
+    // Clears the input, so that the same file can be chosen again once it is corrected.
     input.value = '';
     // A line break tells the element that this is neither an id nor a URL.
     if (text !== null) return location.assign(challengeHash(text.includes('\n') ? text : `${text}\n`));

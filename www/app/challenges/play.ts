@@ -19,7 +19,7 @@ import type { View } from './view.js';
 type ChallengeChange = PlaygroundEvents['challengechange'];
 type Link = { href: string; text: string };
 
-/** One challenge in the element, below a row that places it. The address and the stored attempt follow the moves. */
+/** Shows one challenge in the element, below a navigation row. Writes each move to the address and to the stored attempt. */
 export class PlayView implements View {
   readonly #element = document.createElement('raft-playground');
   readonly #challenge: string;
@@ -136,7 +136,7 @@ export class PlayView implements View {
     // Help counts until the challenge is solved, also in another attempt.
     if (helped && isBuiltIn) markFinished(this.#challenge, 'revealedChallenges');
     const hadHelp = helped || finished('revealedChallenges').has(this.#challenge);
-    // The moves of a link may be somebody else's.
+    // Replayed moves do not mark the challenge as solved, because the moves of a link may be somebody else's.
     if (solved && isBuiltIn && !replayed) markFinished(this.#challenge, hadHelp ? 'helpedChallenges' : 'challenges');
     this.#isSolved = solved;
     this.#redraw();
@@ -157,7 +157,10 @@ function linkToStop(stop: Stop | undefined, language: Language): Link {
     : { href: challengeHash(stop.id), text: t.nextPuzzle };
 }
 
-/** Off the path, a user who takes the lessons in order goes from a task to the next lesson, and any other to the next unsolved challenge. */
+/**
+ * The link to what comes next off the path. A user who takes the lessons in order goes from a task to the next lesson, and any other to the
+ * next unsolved challenge.
+ */
 function nextLink(entries: Entry[], entry: Entry, language: Language): Link | undefined {
   const t = STRINGS[language];
   const following = entries[entries.indexOf(entry) + 1];

@@ -61,7 +61,7 @@ export async function withRun<T>(
 ): Promise<T> {
   const run = await asCluster(await openSource(source));
   try {
-    // A scenario that has not begun has no steps to seek to.
+    // Runs the script first if the scenario has not begun, because it has no steps to seek to yet.
     if (until && run.frame().header.headStep === 0) captionMoments(run);
     const { step, headStep } = run.frame().header;
     if (until !== undefined && until !== step) run.seek(Math.min(until, headStep));
@@ -109,7 +109,7 @@ export interface Scripted {
   added: (Position & { number: number })[];
 }
 
-/** `null`: no script repeats the run. */
+/** Turns a run and its annotations into a scenario. Returns `null` if no script repeats the run. */
 export async function scriptOf(run: Cluster, annotations: Annotations): Promise<Scripted | null> {
   // Captions at steps are those for which no script was found.
   if (displayOf(run).captions) return null;
@@ -220,7 +220,7 @@ export function withEditedWords(
 export const keptNumbers = (captions: readonly Caption[]): number[] =>
   captions.flatMap(({ text, replaces }) => (replaces && text.trim() ? replaces : [])).sort((a, b) => a - b);
 
-/** An id that was made of the earlier title follows the new one. */
+/** Sets the title of a scenario. If its id was derived from the earlier title, it is derived again from the new one. */
 export function withTitle(scenario: Scenario, text: string): Scenario {
   if (text.trim() === '') return scenario;
   const title = edited(scenario.title, text);
@@ -252,6 +252,6 @@ function withReplacedCaptions(script: ScriptStep[], captions: Caption[], added: 
   });
 }
 
-/** An unchanged text keeps its translation. */
+/** Returns `words` with its translation if the text is unchanged, and otherwise only the new text. */
 const edited = (words: Words, text: string): Words =>
   [words.en, words.zh].includes(text) ? words : { en: text.trim() };

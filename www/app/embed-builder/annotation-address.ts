@@ -46,7 +46,7 @@ export function parseAnnotations(hash: string, names: readonly string[] = []): A
   };
 }
 
-/** The inverse, to be appended to a hash. */
+/** The inverse of `parseAnnotations`. The result can be appended to a hash. */
 export function formatAnnotations({
   title,
   captions,

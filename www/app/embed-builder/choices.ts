@@ -30,13 +30,15 @@ export interface Choices {
   runId: string | undefined;
   /** The display data of the run's link, as JSON: server names, labels, highlights and notes. */
   display: string | undefined;
-  /** Of that run. */
+  /** The title and captions of that run. */
   annotations: Annotations;
   /** `null` until the user edits the example. */
   text: string | null;
   /** The options that the address had beside its text. */
   textOptions: Attributes;
-  /** All other attributes of a scenario or a run. Without `rest` the figure chooses that moment, and with `NO_REST` it opens at its start. */
+  /**
+   * All other attributes of a scenario or a run. Without `rest` the figure chooses that moment, and with `NO_REST` it opens at its start.
+   */
   options: Attributes;
   /** The user has switched the view `title` off, so typing a title no longer adds it. */
   declinesTitle: boolean;
@@ -92,7 +94,7 @@ export function choicesFor(address: Pick<Location, 'search' | 'hash'>): Choices 
   };
 }
 
-/** The inverse, as a hash. */
+/** The inverse of `choicesFor`: formats the choices as a hash. */
 export function addressOf(choices: Choices, example: string): string | null {
   const figure = chosenFigure({ ...choices, options: optionsOf(choices) }, example);
   if (!figure || choices.source !== 'run') return figure && formatFigure(figure);
@@ -238,7 +240,7 @@ function optionsOf({ source, options, textOptions: { show = DEFAULT_VIEWS, ...ot
   return source === 'text' ? { show, ...others } : options;
 }
 
-/** Option lines in the text win over the other options. */
+/** The figure of the chosen source. Option lines in a text override the other options. */
 function chosenFigure({ source, scenario, run, text, options }: Choices, example: string): Figure | null {
   if (source === 'scenario') return { attributes: defined({ ...scenario, ...options }) };
   if (source === 'run') return run && { attributes: defined({ ...run, ...options }) };

@@ -13,7 +13,7 @@ export interface ViewsFit {
   exceedsDefault: boolean;
 }
 
-/** The element must be ready. `null`: it has neither view, or a height of its own. */
+/** Fits the views of an element, which must be ready. Returns `null` if it has neither view, or has a height of its own. */
 export async function fitViews(element: RaftPlayground): Promise<ViewsFit | null> {
   const views = viewsIn(element.getAttribute('show') ?? '');
   if (!views.includes('rows') && !views.includes('history')) return null;

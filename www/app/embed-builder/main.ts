@@ -45,7 +45,7 @@ import { TextBox } from './text/text-box.js';
 const MAX_ADDRESS = 1_000_000;
 
 const root = document.querySelector('#builder') as HTMLElement;
-/** It moves from the empty page to the empty preview. */
+/** The loading note, which moves from the empty page into the empty preview. */
 const loadingNote = document.querySelector('.loading-note') as HTMLElement;
 const preview = new Preview(draw);
 const textBox = new TextBox(type, (line) => preview.follow(line));
@@ -113,7 +113,7 @@ function type(text: string): void {
   if (choices.text === null) work.openText(firstExample());
   choices = { ...choices, text };
   work.keep(choices);
-  // Browsers limit how often a page may change its address.
+  // Delays the write, because browsers limit how often a page may change its address.
   clearTimeout(typing);
   typing = setTimeout(writeAddress, TYPING_MS);
   showPreview({ delayMs: TYPING_MS });
@@ -124,7 +124,7 @@ function chooseView(view: ClusterView): void {
   edit(chooseClusterView(choices, view, firstExample()));
 }
 
-/** Back returns to the text that the example replaces. */
+/** Opens an example in a new history entry, so that Back returns to the text that it replaces. */
 function openExample(text: string): void {
   writeAddress();
   if (text !== (choices.text ?? firstExample())) history.pushState(null, '');
@@ -132,7 +132,7 @@ function openExample(text: string): void {
   change({ text, textOptions: {} });
 }
 
-/** Back returns to the figure that this one replaces. */
+/** Opens a figure in a new history entry, so that Back returns to the one that it replaces. */
 function openInPlace(opened: Choices): void {
   writeAddress();
   history.pushState(null, '');
@@ -144,7 +144,7 @@ function openItem({ kind, content, options = {} }: Item): void {
   else openInPlace({ ...choicesFor({ search: '', hash: '' }), text: content, textOptions: options });
 }
 
-/** A text is saved as typed, because one with a mistake has no figure. */
+/** Downloads a text as it was typed, because one with a mistake has no figure. Downloads any other figure as an HTML file. */
 function saveFile(): void {
   if (choices.source !== 'text' || choices.text === null) return void fileBar.download(language);
   const name = fileName(nameOf(preview.figure, preview.loaded?.scenario), false, 'raft');
@@ -159,7 +159,7 @@ function prepareEditRun(): void {
   draw();
 }
 
-/** Captions are written once, and then kept in the address. So a deleted one stays deleted. */
+/** Builds the chosen figure. Captions are generated only once and then kept in the address, so a deleted one stays deleted. */
 async function buildFigure(): Promise<Built | null> {
   const asked = choices;
   const captioned =
@@ -199,7 +199,7 @@ function openTab(chosen: typeof tab): void {
   root.querySelector<HTMLElement>('[name="tab"]:checked')?.focus();
 }
 
-/** From the file, because the run of a variant does not list the others. */
+/** Reads the variants from the scenario's file, because the run of a variant does not list the others. */
 async function listVariants(): Promise<void> {
   const name = choices.scenario.scenario ?? '';
   // The preview reports a scenario that does not load.
@@ -269,7 +269,7 @@ function draw(): void {
       ${fileBar.view(language, recent.view(language))}`,
     root,
   );
-  // CodeMirror must not compete with the downloads of the first figure.
+  // Loads CodeMirror only after the preview, so that it does not compete with the downloads of the first figure.
   if (choices.source === 'text' && preview.status !== 'loading') void textBox.upgrade();
 }
 

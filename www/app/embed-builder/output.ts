@@ -39,7 +39,7 @@ export interface OutputContext {
 }
 
 const LOCAL = /^https?:\/\/(localhost|127\.0\.0\.1|\[::1\])[:/]/;
-/** A browser takes a host's name without a scheme for a folder. */
+/** Matches a host name without a scheme, which a browser takes for a folder. */
 const BARE_HOST = /^(localhost|\d+(\.\d+){3}|([\p{L}\d-]+\.)+\p{L}{2,})(:\d+)?\//u;
 
 export function outputView({

@@ -46,7 +46,7 @@ export interface Loaded {
 }
 
 export interface ShowOptions {
-  /** Of the problems. */
+  /** The language in which problems are reported. */
   language: Language;
   delayMs?: number;
   /** Stays at the time that is shown. */
@@ -155,7 +155,7 @@ export class Preview {
     if (number) void this.#element?.goTo(number);
   }
 
-  /** The one at which the figure opens. Its text may have been edited since the figure loaded. */
+  /** The caption at which the figure opens. Its text may have been edited since the figure loaded. */
   openingAmong(captions: readonly Caption[]): Caption | undefined {
     const moment = this.loaded?.moments[Number(this.loaded.opening) - 1];
     const near = captions.filter(({ timeMs }) => moment && Math.abs(moment.timeMs - timeMs) < 1);
@@ -174,7 +174,7 @@ export class Preview {
       .map(({ step, timeMs, text }) => ({ step: stepInRun(step, moments, added), timeMs, text }));
   }
 
-  /** Captions can share a time, so the one that is being edited is found by its number. */
+  /** The moment of the next figure that matches the one shown. A caption is found by its number, because captions can share a time. */
   #sameMomentIn(next: Loaded | null): string {
     if (this.#caption) return String(numberOf(this.#caption, next) ?? `${this.#caption.timeMs}ms`);
     const number = next?.moments.length === this.loaded?.moments.length && Number(this.now());
@@ -268,7 +268,7 @@ export class Preview {
   }
 }
 
-/** A figure may be some microseconds off the run. */
+/** The number of a caption in the figure. Times may differ by under 1 ms, because a figure may be some microseconds off the run. */
 function numberOf({ text, timeMs }: Caption, loaded: Loaded | null): number | undefined {
   return loaded?.moments.find((one) => one.text === text.trim() && Math.abs(one.timeMs - timeMs) < 1)?.number;
 }
@@ -279,7 +279,7 @@ function momentOf(moments: Loaded['moments'], step: number, timeMs: number): str
   return moment ? String(moment.number) : `${Math.floor(timeMs)}ms`;
 }
 
-/** A poster or a film must be taken from a figure that does not play. */
+/** Removes `autoplay`, because a poster or a film must be taken from a figure that does not play. */
 export function withoutAutoplay({ attributes: { autoplay: _, ...attributes }, script }: Figure): Figure {
   return { attributes, ...(script !== undefined && { script: withoutOption(script, 'autoplay') }) };
 }

@@ -44,12 +44,12 @@ export async function publish(whole: Choices, figure: BuiltFigure, example: stri
   const { choices = whole, changesFigure = false } = played ?? {};
   return {
     figure: (changesFigure && (await figureOf(choices, example))) || figure,
-    // Only the author's own Sandbox knows the run's id.
+    // Leaves out the run's id, which only the author's own Sandbox knows.
     address: addressOf({ ...choices, runId: undefined }, example) ?? '',
   };
 }
 
-/** `null`: the choices name no run that could hold more. */
+/** Trims a run to what its figure plays. `null` if the choices name no run that could hold more. */
 async function playedRun(choices: Choices, figure: BuiltFigure): Promise<Played | null> {
   const { source, run, annotations } = choices;
   if (source !== 'run' || run?.src === undefined) return null;
@@ -93,7 +93,7 @@ async function playedRun(choices: Choices, figure: BuiltFigure): Promise<Played 
   });
 }
 
-/** A text may be a link, a recording or a recorded run. `null`: it is none of them, or it holds nothing more. */
+/** Trims a text that is a link, a recording or a recorded run to what its figure plays. `null` if it is none of them, or holds no more. */
 async function playedText(choices: Choices, figure: BuiltFigure): Promise<Played | null> {
   const { script = '' } = figure;
   const isLink = script.trim().startsWith('#');
@@ -125,7 +125,7 @@ async function isRecording(source: Source): Promise<boolean> {
   return hasSteps;
 }
 
-/** In the steps of the user's run. `null`: the figure names no end, or it plays a built-in lesson unchanged. */
+/** Where `end` cuts the figure, in steps of the user's run. `null` if it names no end, or plays a built-in lesson unchanged. */
 async function findCut({ attributes: { end, src }, script, addedCaptions }: BuiltFigure): Promise<Cut | null> {
   if (end === undefined) return null;
   return withRun({ script, src }, undefined, (shown) => {

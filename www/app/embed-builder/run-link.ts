@@ -11,7 +11,10 @@ export interface Recording {
   step: number;
 }
 
-/** With `until`, the branch and the script end at the current step. A scenario that has not begun stays whole. */
+/**
+ * The recording of the shown branch. With `until`, the branch and the script end at the current step. A scenario that has not begun stays
+ * whole.
+ */
 export function shownRecording(run: Cluster, until: number | undefined): Recording {
   const branch = shownBranch(run, until === undefined ? undefined : run.frame().header);
   const recording: Recording = JSON.parse(run.transcript.text([branch]));

@@ -29,7 +29,9 @@ export function scenarioFile(address: string): Promise<ScenarioFile> {
   });
 }
 
-/** A line of a script cannot stand between two events of one instant, so a caption may come to show another state. */
+/**
+ * Whether the script shows the run's state at each added caption. It may not, since a line cannot stand between two events of one instant.
+ */
 async function showsSameStates(scenario: string, added: Scripted['added'], run: Cluster): Promise<boolean> {
   const replay = await Cluster.fromScenario(scenario).catch((error: unknown) => {
     // The script is over a limit of the engine.

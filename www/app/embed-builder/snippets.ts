@@ -15,7 +15,7 @@ export interface Embedding {
   figure: BuiltFigure;
   /** The URL of the folder that the site's files are served from, ending in a slash. */
   site: string;
-  /** Of a frame. */
+  /** The title of an iframe. */
   title: string;
   /** The alternative text of the poster. */
   alt: string;
@@ -28,7 +28,7 @@ export interface Embedding {
   /** In pixels, in a blog column. */
   height: number;
   fit?: ViewsFit | null;
-  /** Of the preview. A frame cannot inherit it from a post. */
+  /** The language and theme of the preview. A frame cannot inherit them from a post. */
   appearance?: Appearance;
 }
 
@@ -45,7 +45,7 @@ export function snippet(format: Format, embedding: Embedding): string {
   return { html, iframe, markdown, image }[format](withFittedHeight(embedding, format));
 }
 
-/** A block may be edited or baked later, so it gets a fixed height only if the default is too small. */
+/** Sets `height` to the fitted height. A Markdown block may be edited or baked later, so it gets that only if the default is too small. */
 function withFittedHeight(embedding: Embedding, format: Format): Embedding {
   const { figure, fit } = embedding;
   if (!fit || (format === 'markdown' && !fit.exceedsDefault)) return embedding;
@@ -69,7 +69,10 @@ function html(embedding: Embedding): string {
   ].join('\n');
 }
 
-/** A theme's `height: auto` overrides the attribute, but not a style. React's MDX accepts a style only as an object. */
+/**
+ * An `<iframe>` tag. Its height is also a style, because a theme's `height: auto` overrides the attribute. React's MDX accepts a style only
+ * as an object.
+ */
 export function frameTag(src: string, title: string, height: number, style: 'html' | 'jsx' | 'none' = 'html'): string {
   const start = tag('iframe', { src, title, width: '100%', height: String(height), frameBorder: '0', loading: 'lazy' });
   const styles = { html: ` style="height:${height}px"`, jsx: ` style={{height:${height}}}`, none: '' };
@@ -114,7 +117,7 @@ function startTag({ figure: { attributes, script }, recorded }: Embedding): stri
   });
 }
 
-/** An address names only the recordings of the site. One of its own would make it several times as long. */
+/** The figure's address on `embed.html`. It leaves out a recording that is not the site's, which would make it several times as long. */
 function pageOf({ site, figure, recorded, appearance }: Embedding, options: Record<string, string> = {}): string {
   // `embed.html` reports these two as unknown options. They come from lines of the text, which it gets anyway.
   const { id: _id, loading: _loading, ...known } = figure.attributes;
@@ -127,14 +130,14 @@ function pageOf({ site, figure, recorded, appearance }: Embedding, options: Reco
 const scriptTag = (site: string): string =>
   `${tag('script', { ...NO_ROCKET_LOADER, type: 'module', src: `${site}raft-playground.js` })}</script>`;
 
-/** MDX needs the slash. */
+/** A tag that ends in ` />`, because MDX needs the slash. */
 const voidTag = (name: string, attributes: Record<string, string>): string =>
   tag(name, attributes).replace(/>$/, ' />');
 
 const asText = (value: string): string =>
   escapeMarkup(value.replaceAll('\r\n', '\n')).replace(NOT_TEXT, (character) => `&#${character.charCodeAt(0)};`);
 
-/** It stays on one line, because Markdown ends a block of HTML at an empty one. */
+/** A start tag on one line, because Markdown ends a block of HTML at an empty line. */
 function tag(name: string, attributes: Record<string, string>): string {
   const written = Object.entries(attributes).map(([key, value]) => (value === '' ? key : `${key}="${asText(value)}"`));
   return `<${[name, ...written].join(' ')}>`;

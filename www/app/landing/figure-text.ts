@@ -1,3 +1,5 @@
+// The attributes, the scenario and the captions of the landing page's figure.
+
 import type { Language } from '../../src/i18n/index.js';
 
 /** The figure waits at its first caption until the visitor makes a move. */

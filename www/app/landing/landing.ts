@@ -12,7 +12,7 @@ import { showHeartbeats } from './heartbeats.js';
 
 const MOVES_BEFORE_ARTICLE = 3;
 
-/** Terms and log entries mean nothing to a newcomer, so they appear only on request. */
+/** The default attributes hide terms and log entries, which mean nothing to a newcomer. `WITH_LOGS` shows them on request. */
 const PLAIN = { show: 'ring caption', 'data-untaught': 'term messageName' };
 const WITH_LOGS = { show: 'ring logs caption', 'data-untaught': '' };
 
@@ -35,7 +35,7 @@ export function showLanding(language: Language | null): void {
   exposeAsRaft(figure);
 }
 
-/** Only the copy that is shown has the ids of the sections, so one address serves both languages. */
+/** Moves the ids of the sections to the copy that is shown, so that one address serves both languages. */
 function moveAnchors(language: Language): void {
   for (const name of SECTIONS) {
     document.getElementById(name)?.removeAttribute('id');
@@ -45,7 +45,7 @@ function moveAnchors(language: Language): void {
   if (scrollY === 0) scrollTo(0, document.getElementById(location.hash.slice(1))?.getBoundingClientRect().top ?? 0);
 }
 
-/** The figure gets a copy of the page's poster, and a tap that the poster holds as the focus. The page's own is hidden meanwhile. */
+/** Gives the figure a copy of the page's poster. If a tap target of the poster has the focus, its copy takes the focus. */
 function replacePoster(slot: Element, figure: RaftPlayground): void {
   const targetsIn = (parent: Element) => [...parent.querySelectorAll<SVGElement>('[data-tap]')];
   const tapped = targetsIn(slot).indexOf(document.activeElement as SVGElement);
@@ -72,7 +72,10 @@ function offerLogs(figure: RaftPlayground, button: HTMLElement): void {
   };
 }
 
-/** Without the engine, a timeline still plays the recorded run. It goes after Reset, and once a move has loaded the engine. */
+/**
+ * Shows a timeline if the engine fails to load, so that the recorded run still plays. Removes it after Reset, or once a move has loaded the
+ * engine.
+ */
 function offerTimeline(figure: RaftPlayground): void {
   const remove = () => figure.setAttribute('controls', FIGURE.controls);
   figure.addEventListener('error', () => figure.removeAttribute('controls'));

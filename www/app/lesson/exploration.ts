@@ -20,7 +20,7 @@ export class Exploration {
   readonly #figure: Figure;
   readonly #sliders: HTMLInputElement[];
   readonly #refusal: HTMLElement;
-  /** With the values of the sliders. */
+  /** The scenario, with the values of the sliders. */
   readonly #scenario: Scenario;
   #isRunning = false;
   #isOutdated = false;
@@ -54,7 +54,7 @@ export class Exploration {
     for (const readout of all('dd', this.element)) readout.textContent = '–';
   }
 
-  /** One run at a time. If a slider moves meanwhile, its latest value is run next. */
+  /** Runs the scenario again, one run at a time. If a slider moves meanwhile, its latest value is run next. */
   async #rerun(): Promise<void> {
     const scenario = this.#scenario;
     if (this.element.hidden) return;

@@ -142,7 +142,7 @@ export class Lesson {
     return (this.#runs.get(key) ?? this.#runs.get(variantOf(key)) ?? this.#runs.get('main')) as RunText;
   }
 
-  /** Another run begins at the last step that it shares with this one. */
+  /** Switches to another run, at the last step that it shares with this one. */
   #switchTo(other: RunText): void {
     const { run, step, phase } = this.#state;
     if (other === run && phase !== 'explore' && phase !== 'outcomes') return;
@@ -178,7 +178,7 @@ export class Lesson {
     const { step } = this.#state;
     const { element } = this.#figure;
     element.playTo(step + 1);
-    // With reduced motion it is there already.
+    // With reduced motion, the figure is at the next step already.
     this.#set(element.playing ? { phase: 'playing', inStory: true } : { step: step + 1, phase: 'step', inStory: true });
   }
 

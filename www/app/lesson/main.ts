@@ -7,7 +7,7 @@ import { parseHash } from './address.js';
 import { all, markMore, one, reveal } from './dom.js';
 import { Lesson } from './lesson.js';
 
-/** Fields, menus, the logs and the charts. */
+/** The elements that use the arrow keys themselves: fields, menus, the logs and the charts. */
 const USES_ARROWS = 'input, select, dialog, [role="menu"], .view:not([data-view="ring"])';
 
 const root = one('main');
@@ -39,7 +39,7 @@ function start(lesson: Lesson): void {
   timeline.addEventListener('click', () => {
     timeline.ariaPressed = String(timeline.ariaPressed !== 'true');
   });
-  // Scroll events do not bubble.
+  // Listens in the capture phase, because scroll events do not bubble.
   addEventListener('scroll', markMore, { capture: true, passive: true });
   addEventListener('resize', markMore);
 
@@ -55,12 +55,12 @@ function start(lesson: Lesson): void {
     if (isComposing(event) || !isForLesson(event)) return;
     event.preventDefault();
     event.stopPropagation();
-    // A key that is held would run through one lesson after another.
+    // Ignores a held key, which would run through one lesson after another.
     if (event.repeat) return;
     if (event.key === 'ArrowRight') lesson.next();
     else lesson.back();
   };
-  // Before the element, which would move by one event of the simulation.
+  // Captures the key before the element does, which would move by one event of the simulation.
   addEventListener('keydown', onKey, { capture: true });
 
   // The skip link's hash names no place.

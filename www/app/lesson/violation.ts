@@ -10,7 +10,7 @@ export interface Violation {
   /** What is violated. `text` continues it. */
   verdict: string;
   text: string;
-  /** Otherwise it is one of the checker's other invariants. */
+  /** Whether it is a safety property, and not one of the checker's other invariants. */
   isSafety: boolean;
 }
 

@@ -99,7 +99,7 @@ export const PAGES: Page[] = [
   },
 ];
 
-/** A page precedes the lessons if its words cover most of the query, and follows them otherwise. */
+/** Adds the matching pages to a result: before the lessons if a page's keywords cover most of the query, and otherwise after them. */
 export function withPages(query: string, result: Result): Result {
   const text = query.normalize('NFKC');
   const [whole, units, terms] = [phrase(text), unitsOf(text), termsOf(text)];
@@ -111,7 +111,7 @@ export function withPages(query: string, result: Result): Result {
     const names = [keywords, page.title].flatMap(({ en, zh }) => `${en}, ${zh}`.split(', '));
     if (!names.some(matches)) continue;
     const known = names.flatMap(termsOf);
-    // Chinese has no spaces, so a keyword would form terms with its neighbours.
+    // Removes the Chinese keywords first. Chinese has no spaces, so a keyword would form terms with its neighbours.
     const rest = text.replace(new RegExp(keywords.zh.replaceAll(', ', '|'), 'g'), ',');
     const others = termsOf(rest).filter((term) => !known.includes(term));
     const isTopic = result.onlyCommonWords || others.length < Math.max(1, terms.length / 2);

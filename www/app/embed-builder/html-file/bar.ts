@@ -18,7 +18,7 @@ import { FigureFileError, obstacleIn } from './format.js';
 import { NextSteps } from './next-steps.js';
 import { STRINGS, type Strings } from './strings.js';
 
-/** A frame of another origin keeps its height on a phone, where the views are stacked. */
+/** Extra height, in pixels. A frame of another origin cannot grow on a phone, where the views are stacked. */
 const SPARE_HEIGHT = 60;
 
 export interface FileBarHost {
@@ -121,7 +121,10 @@ export class FileBar {
   }
 }
 
-/** The preview of a text follows the cursor, so it need not show where the file opens. A post's list of captions marks that. */
+/**
+ * A button that shows the moment at which the figure opens, because the preview of a text follows the cursor. A post needs none: its list
+ * of captions marks that moment.
+ */
 export function openingButton(preview: Preview, language: Language): TemplateResult | typeof nothing {
   const t = STRINGS[language];
   const { loaded, figure } = preview;
@@ -129,7 +132,7 @@ export function openingButton(preview: Preview, language: Language): TemplateRes
   return html`<button type="button" class="opening" title=${t.aboutOpening} @click=${() => preview.showOpening()}>${t.opensAt(loaded.opening)}</button>`;
 }
 
-/** The author can debug every figure, also one whose readers cannot. */
+/** Buttons with which the author can debug a figure that offers its readers no "Debug this". */
 export function debugButton(preview: Preview, language: Language): TemplateResult[] {
   const t = STRINGS[language];
   return preview.runsToDebug.map(

@@ -145,7 +145,7 @@ elect S1
 export function examplesIn(language: Language): { name: string; text: string }[] {
   return EXAMPLES.map((example) => {
     const [name = '', ...lines] = example.split('\n').map((line) => line.split(' ¦ ').at(language === 'zh' ? -1 : 0));
-    // An iframe cannot take the language of the page around it.
+    // Names the language, because an iframe cannot take it from the page around it.
     if (language === 'zh') lines.unshift('lang zh');
     return { name, text: lines.join('\n') };
   });

@@ -1,4 +1,4 @@
-// Acting by hand. A run is a function of its trial, so an action is added to the trial, which is then recorded again.
+// The user's own actions in the grader. A run is a function of its trial, so an action is added to the trial, which is then recorded again.
 
 import type { Action, Stage, Trial } from '../../../../course/grader/types.js';
 import type { Action as EngineAction, Frame, Selection } from '../../../src/analysis/index.js';
