@@ -1,4 +1,4 @@
-// The commands that need no engine. `commands.ts` has the whole table.
+// The commands that need no engine. `commands/handlers.ts` has the whole table.
 
 import { nextMark } from '../analysis/events/timeline-marks.js';
 import type { Selection } from '../analysis/index.js';

@@ -1,3 +1,5 @@
+// Shows an error as a notice or in place of the run, and offers to retry a failed download.
+
 import { untracked } from '@preact/signals-core';
 import { failureOf, RaftError } from '../engine/error.js';
 import { withAllWords } from '../i18n/index.js';
@@ -30,7 +32,7 @@ export function showError(store: Store, error: unknown, keepsRun: boolean): void
   translate(store, error, keepsRun ? 'notice' : 'fatal');
 }
 
-/** A recorded figure downloads the translations of errors only when it shows one. If that fails, the English text stays. */
+/** Translates the error that is shown. A recorded figure downloads the translations only now. If that fails, the English text stays. */
 function translate(store: Store, error: unknown, field: 'notice' | 'fatal'): void {
   const shown = untracked(() => store.state[field]);
   const words = store.t;

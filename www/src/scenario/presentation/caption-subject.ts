@@ -17,7 +17,7 @@ const NONE = 'none';
 export const formatSubject = (subject: CaptionSubject | null): string =>
   subject ? `S${subject.server}-${subject.rule}-step${subject.step}` : NONE;
 
-/** The inverse. It is `undefined` for a missing or damaged word. A rule that does not exist is simply never found in the run. */
+/** The inverse of `formatSubject`. It is `undefined` for a missing or damaged word. An unknown rule is simply never found in the run. */
 export function parseSubject(word: unknown): CaptionSubject | null | undefined {
   if (word === NONE) return null;
   const [, server, rule, step] = /^S(\d{1,2})-([a-zA-Z]+)-step(\d{1,9})$/.exec(String(word)) ?? [];

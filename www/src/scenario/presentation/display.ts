@@ -17,7 +17,7 @@ export interface StepCaption {
  */
 export type Cause = readonly [start: number, topic: string, ...servers: number[]];
 
-/** Plain JSON. */
+/** The display data of a run. It is plain JSON. */
 export interface Display {
   /** `names[0]` is the name of server 1. A server without one keeps `S` and its id. */
   names?: readonly string[];

@@ -1,8 +1,8 @@
+// Computes the content of each cell in the logs, from windows of the logs that begin at the same index.
+
 import type { Configuration } from '../../analysis/cluster/configurations.js';
 import type { Appearance, LogEntryView, LogWindow } from '../../analysis/index.js';
 import { type Highlight, hasEntry, reveals } from './highlight.js';
-
-/** What each cell of the logs says, found from windows that begin at the same index. */
 
 /** Indexes that mean something to a server, or to the leader about it. */
 export type IndexPointer = 'commit' | 'applied' | 'durable' | 'match' | 'next';
@@ -85,7 +85,7 @@ export interface LogState {
   safeIndex?: number | undefined;
 }
 
-/** Whom a text is about that compares logs; its look tells whether it leads. */
+/** The server that a text compares a log with. Its look tells whether it leads. */
 export type Reference = Pick<LogRow, 'id' | 'look'>;
 
 interface Place {
@@ -208,10 +208,10 @@ export function isHighlighted(highlight: Highlight, server: number, cell: Cell):
 export const hasStrip = (cell: Cell): boolean =>
   cell.kind === 'entry' ? cell.isKept : cell.kind === 'snapshot' && cell.lastDiscardedIndex < cell.lastIncludedIndex;
 
-/** A running server that knows of no commit has its bar before the first entry. */
+/** Whether the commit bar is before this cell, as it is before the first entry of a running server that knows of no commit. */
 export const hasBarBefore = ({ commitIndex, look }: LogRow, { first, kind }: Cell): boolean =>
   first === 1 && kind === 'entry' && commitIndex === 0 && look !== 'crashed';
 
-/** L alone is the leader, so a learner has two letters. */
+/** The letter of a server's role. A learner gets `Ln`, because `L` is the leader. */
 export const roleLetter = ({ look, badge }: LogRow, t: { roleLetter: Record<Appearance, string> }): string =>
   badge === 'learner' ? 'Ln' : t.roleLetter[look];

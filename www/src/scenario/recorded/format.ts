@@ -28,7 +28,7 @@ export const MAX_STEPS = 200_000;
 export const MAX_ITEMS = 200_000;
 const MAX_MESSAGES = 20_000;
 const MAX_DETAILS = 100;
-/** The conditions of a scenario are the deepest data: 16 of them in each other take 32 levels. */
+/** The deepest nesting of data. The conditions of a scenario are the deepest: 16 nested ones take 32 levels. */
 const MAX_DEPTH = 48;
 
 export type Shapes = ReturnType<typeof shapesFor>;
@@ -50,7 +50,7 @@ export function checking<T>(checks: () => T): T {
   }
 }
 
-/** Data that the engine defines, such as that of an event, is valid if it can be put into words. */
+/** Validates data that the engine defines, such as that of an event, by formatting it as text. */
 export function worded<T>(say: () => T, path: string): T {
   try {
     return say();
@@ -65,7 +65,7 @@ const count = value(whole, 0);
 const flag = value(is.boolean, false);
 const duration = value(is.amount, 0);
 
-/** A key with the name of a method would hide it: `toString`, for example, which puts an object into a sentence. */
+/** Rejects a key that would hide a method of objects, such as `toString`, which is called when an object is put into a sentence. */
 function checkName(key: string, path: string): void {
   if (key in Object.prototype) is.refuse(path, { type: 'fitting' }, key);
 }
@@ -77,7 +77,7 @@ function keyAndValue(json: unknown, path: string): [string, string] {
   return [text(key, `${path}[0]`), text(found, `${path}[1]`)];
 }
 
-/** Any JSON within the limits. The views take a field `client` for a name. */
+/** Checks that any JSON is within the limits. A field `client` must be a text, because the views take it for a name. */
 function checkJson(json: unknown, path: string, depth = 0): void {
   if (typeof json === 'number' && !Number.isFinite(json)) is.refuse(path, { type: 'json' }, json);
   if (typeof json !== 'object' || json === null) return;
@@ -103,7 +103,7 @@ function having<T>(required: Record<string, is.Check<unknown>>, optional: typeof
 const words = having<Words>({ en: text }, { zh: text });
 const servers = (min: number) => is.integer(min, is.MAX_SERVERS);
 
-/** The engine validates a scenario when it runs one. These are the fields that the views read. */
+/** Checks the fields of a scenario that the views read. The engine validates the rest when it runs the scenario. */
 export const checkScenario = having<Scenario>(
   {
     id: text,

@@ -45,7 +45,7 @@ export class RecordedRun extends RecordedState implements Run {
   readonly abilities: ReadonlySet<Ability>;
   /** The numbered captions that were recorded with the run. */
   readonly moments: readonly Moment[];
-  /** It is there if the run was recorded for a figure. */
+  /** Present only if the run was recorded for a figure. */
   readonly figure: FigureData | undefined;
   readonly #listeners = new Set<() => void>();
 
@@ -159,7 +159,7 @@ export class RecordedRun extends RecordedState implements Run {
   }
 }
 
-/** The version is checked first, because another one may have other fields. */
+/** Parses the JSON, and checks its size and version. The version is checked before the fields, because another version may have others. */
 function parseFile(text: string): unknown {
   if (text.length > MAX_LENGTH) throw tooLarge();
   let json: unknown;
@@ -176,7 +176,7 @@ function parseFile(text: string): unknown {
   return json;
 }
 
-/** Each moment lies between its step and the next, and none comes before the previous one. */
+/** Reads the moments. Each must lie between its step and the next, and none may come before the previous one. */
 function readMoments(all: readonly unknown[], steps: Steps, endMs: number): Moment[] {
   let last = { step: 0, timeMs: 0 };
   return all.map((json, i) => {

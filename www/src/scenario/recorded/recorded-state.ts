@@ -286,7 +286,10 @@ function retainedEntries(log: Server['log'], first: number, count: number): LogW
   });
 }
 
-/** A run of a program whose state machine was not observed leaves out `lastApplied`. Its servers are not restoring. */
+/**
+ * A server's `lastApplied`. A run whose state machine was not observed omits it, so it is raised to the snapshot's index. Otherwise the
+ * server would seem to be restoring.
+ */
 const lastApplied = ({ status, lastApplied, unapplied, log }: Server): number =>
   status === 'crashed' || unapplied > 0 ? lastApplied : Math.max(lastApplied, log.lastIncludedIndex);
 

@@ -6,10 +6,10 @@ import { tokensOf } from './parser/tokens.js';
 import type { CompiledLine } from './script.js';
 import { now } from './search.js';
 
-/** A figure plays no more than this. */
+/** The most steps that a figure plays. */
 const MAX_STEPS = 100_000;
 const FENCE = /^[ \t]*(```|~~~)/m;
-/** The Markdown code of the Embed page ends with a script tag. */
+/** Matches a fenced block, and the script tag that follows it in the Markdown code of the Embed page. */
 const BLOCK = /^[ \t]*(`{3,}|~{3,}).*\n([\s\S]*?)\n[ \t]*\1[ \t]*$(?:\s*<script .*<\/script>)?/m;
 
 /** The text without the fence around its one block. Any other text stays as it is. */
@@ -18,7 +18,7 @@ export function withoutFence(text: string): string {
   return FENCE.test(inner) ? text : inner;
 }
 
-/** The other lines keep their numbers. */
+/** Blanks the lines that set an option, so that the other lines keep their numbers. */
 export function withoutOption(text: string, name: string): string {
   const lines = text.split(/\r\n?|\n/);
   for (const { line } of optionLines(text, name)) lines[line - 1] = '';

@@ -1,6 +1,6 @@
 // What the editor says about a word whose example does not show its effect.
 //
-// The texts stand apart from the rows of verbs/ and facts/, which a figure downloads.
+// The texts are separate from the rows of verbs/ and facts/, so that a figure does not download them.
 
 import type { SettingWord } from './keywords.js';
 import type { VERBS } from './verbs/index.js';

@@ -1,5 +1,5 @@
-// Keeps a text's leases safe. A lease relies on each follower that has answered the leader: that follower must not vote, even for
-// itself, during the shortest election timeout (dissertation §6.4.1). A line that fires an election timer must wait as long.
+// Makes a line that fires an election timer wait until no lease relies on its server. A lease relies on each follower that has answered the
+// leader: that follower must not vote, even for itself, during the shortest election timeout (dissertation §6.4.1).
 
 import { isUp } from '../../analysis/reach/connectivity.js';
 import type { Cluster, ClusterConfig } from '../../engine.js';

@@ -69,7 +69,7 @@ export interface Commands {
   /** Lay another branch beside the one that is shown; `null` ends the comparison. */
   compareBranch: number | null;
   breakpoint: BreakpointCommand;
-  /** Play as fast as it goes to the next hit: of this breakpoint, or of any that is enabled. */
+  /** Play at full speed to the next hit: of this breakpoint, or of any that is enabled. */
   runToNext: number | null;
   /** Go to the next mark of the scrubber, or to the one before. */
   mark: 1 | -1;

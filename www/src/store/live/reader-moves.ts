@@ -176,7 +176,7 @@ export class ReaderMoves {
 
   #makeMove(request: MoveRequest, skipsAnimation: boolean): void {
     const { run, state } = this.#store;
-    // A leader takes one membership change at a time, and the slow playback is no reason for it to refuse the next.
+    // Finishes the previous move first. A leader takes one membership change at a time, and must not refuse one because playback is slow.
     const button = request.kind === 'button' && this.buttons[request.index];
     if (button && changeMembership([button])) this.#current?.skipToEnd();
     // An earlier move in the queue may have made this one unavailable.

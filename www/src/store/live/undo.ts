@@ -32,7 +32,7 @@ export function redo(context: Context): void {
   if (!isInSandbox(store) || store.playback?.caption || !isNarrated) void store.report(nameRedone(context, change));
 }
 
-/** Resolves to a notice, or to an empty text if the run has moved on. */
+/** The notice that names the undone action, or an empty text if the run has moved on. */
 async function nameUndone({ store, run }: Context): Promise<string> {
   const { narrateTakenBack } = await loadModule(import('../../narration/moves/taken-back.js'));
   const t = await new Promise<Strings>((resolve) => withAllWords(store.t, resolve));
@@ -40,7 +40,7 @@ async function nameUndone({ store, run }: Context): Promise<string> {
   return said ? `${t.undone} ${said.move}` : '';
 }
 
-/** Like `nameUndone`. */
+/** The notice that names the redone action, or an empty text if the run has moved on. */
 async function nameRedone({ store, run }: Context, { step }: Change): Promise<string> {
   const { branch } = run.frame().header;
   const { describeRedone } = await loadModule(import('../../narration/moves/taken-back.js'));
@@ -55,13 +55,13 @@ function stepThatLeftStory({ store, run }: Context): number | undefined {
   return story ? (story.leftAt ?? run.actions(story.branch, 0, 1)[0]?.step) : undefined;
 }
 
-/** The scenario's story goes on in the branch that has taken the place of its own. */
+/** Moves the scenario's story to the current branch, if that has replaced the story's own. */
 function moveStory({ store: { playback }, run }: Context, { replaced }: Change, leftAt: number | undefined): void {
   if (!playback?.known || playback.known.branch !== replaced) return;
   playback.known = { ...playback.known, branch: run.frame().header.branch, leftAt };
 }
 
-/** An action that an earlier release has stored says itself which change is in progress after its undo or redo. */
+/** After Undo or Redo of an action that an earlier release has stored, restores the membership change that was stored with it. */
 function resumeStoredGoal({ store, run }: Context, { goal }: Change): void {
   if (goal === undefined || JSON.stringify(goal) === JSON.stringify(store.goal)) return;
   const { branch, step } = run.frame().header;

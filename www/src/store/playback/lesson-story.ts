@@ -1,3 +1,5 @@
+// Finds the steps of a lesson in a run, and the built-in lesson that a scenario belongs to.
+
 import type { Condition, Scenario } from '../../analysis/index.js';
 import { can, type Run } from '../../engine/run.js';
 import { Cluster } from '../../engine.js';

@@ -88,7 +88,7 @@ export class MovePlayback extends Playback {
   /** Makes a move at the moment that is shown, and plays it. With `showsResult`, it goes to the end at once. */
   make(request: MoveRequest, showsResult: boolean): void {
     const { breakpoints } = this.store.liveStore;
-    // Playing a debugged move would hit its breakpoints again.
+    // Shows a debugged move's result at once, because playing it would hit its breakpoints again.
     breakpoints.move(this.#cluster, () => this.#make(request, showsResult || breakpoints.stopsInRust));
   }
 

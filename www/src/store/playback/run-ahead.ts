@@ -1,3 +1,5 @@
+// Runs a figure's script ahead to find its story: its captions, its pace, and where it opens and ends.
+
 import { MAX_MS } from '../../engine/arguments.js';
 import { RaftError } from '../../engine/error.js';
 import { withoutPlace } from '../../engine/failure.js';

@@ -104,7 +104,7 @@ export class RunMonitor {
     }
   }
 
-  /** A leader also appears without an election: when it resumes, or when the user goes back in time. */
+  /** Announces a change of leader. That also happens without an election: when a leader resumes, or when the user goes back in time. */
   #announceLeader(): void {
     const frame = this.#run.frame();
     const { id = 0, term = 0 } = currentLeader(frame) ?? {};
@@ -158,7 +158,9 @@ export class RunMonitor {
     return this.#ended && !before && how === 'play' ? this.#t().ended : null;
   }
 
-  /** If the scenario names the invariant that it violates, playback stops only at that one. */
+  /**
+   * Seeks to a new violation, and returns whether there is one. If the scenario names the invariant that it violates, only that one counts.
+   */
   #stopAtViolation(): boolean {
     const breaks = this.#run.experiment.breaks ?? this.#breaks;
     const violations = this.#run.violations().slice(this.#violations);

@@ -18,7 +18,7 @@ export async function draftFiles(stored: StoredDraft, take: Take): Promise<File[
   const written = text?.trim() ? text : draft && jsonOf(draft);
   if (!written) return [fileOf(name, jsonOf((await write(take)).scenario))];
   if (take.marks.length === 0) return [fileOf(name, written)];
-  // A run that no longer replays must not cost the draft.
+  // The draft is still saved if the run no longer replays.
   const recorded = await write(take).catch((error: unknown) => {
     if (isLoadFailure(error)) throw error;
     return null;
@@ -31,7 +31,7 @@ const jsonOf = (scenario: Scenario): string => `${layOut(withoutBlanks(scenario)
 const fileOf = (name: string, json: string): File =>
   new File([json], fileName(name, false, 'json'), { type: 'application/json' });
 
-/** A draft may have fields that were left empty, which the engine refuses. */
+/** Removes the fields of a draft that were left empty, which the engine refuses. */
 function withoutBlanks({ version, id, title, question, script = [], ...rest }: Scenario): object {
   const lines = script.map(({ caption, ...line }): ScriptStep => {
     const words = filled(caption);
@@ -41,7 +41,7 @@ function withoutBlanks({ version, id, title, question, script = [], ...rest }: S
   return { version, id, title: filled(title) ?? { en: id }, question: filled(question), ...rest, script: lines };
 }
 
-/** A text that is only in Chinese stands for the English one too. */
+/** Returns `undefined` for blank words. A text that is only in Chinese stands for the English one too. */
 function filled({ en, zh = '' }: Words = { en: '' }): Words | undefined {
   if (zh.trim() === '') return en.trim() === '' ? undefined : { en };
   return { en: en.trim() === '' ? zh : en, zh };

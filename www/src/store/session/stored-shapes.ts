@@ -7,7 +7,7 @@ import * as is from '../../engine/arguments.js';
 export const count = is.integer(0);
 /** A non-negative number of any unit. */
 export const amount = is.amount;
-/** No text that the page stores is longer. */
+/** Accepts a text up to the longest that the page stores. */
 export const text = is.longText(100_000);
 export const rules = is.list(rule);
 

@@ -18,7 +18,7 @@ export async function packedRun({ script = '', src, scenario, variant = '', rule
   if (src !== undefined || seed !== undefined || !hasOnlyOptions(script)) return undefined;
   const module = await MODULES[`./${scenario}.js`]?.();
   if (!module) return undefined;
-  // The helpers for base64 and gzip are in the view's chunk, which this download must not wait for.
+  // Decodes without the helpers for base64 and gzip. They are in the view's chunk, which this download must not wait for.
   const bytes = Uint8Array.from(atob(module.default), (letter) => letter.charCodeAt(0));
   const json = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
   const { indexes, runs }: Runs = await new Response(json).json();

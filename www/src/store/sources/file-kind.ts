@@ -1,3 +1,5 @@
+// Detects what a file contains: a recording, a recorded run, a scenario, a trace, a history or the text form.
+
 import { parseJsonc } from '../../util/json.js';
 
 const TRACE_FORMAT = 'raft-playground-trace';
@@ -22,10 +24,10 @@ const TEXT_FORM = /^\s*(>|(servers|scenario|elect|timeout|write|read|partition|i
 /** Syntax that only JSON and histories have. */
 const NOT_TEXT_FORM = /^\s*([[{(]|\/\*)|:invoke/m;
 
-/** The engine's limit. Recordings, recorded runs and traces may be larger. */
+/** The engine's limit for a scenario. Recordings, recorded runs and traces may be larger. */
 export const MAX_SCENARIO_MIB = 4;
 const SCENARIO_FIELD = /"(script|cluster)"\s*:/;
-/** What a document has that holds a scenario. */
+/** A field of a document that contains a scenario, such as a recording. */
 const STORED_RUN_FIELD = /"(scenario|format)"\s*:/;
 
 /** Whether JSON is a scenario past its limit. It is not parsed, which could take seconds and hundreds of megabytes. */
@@ -42,7 +44,7 @@ export function detectKind(name: string, text: string): Detected {
   if (TRACE_START.test(head)) return { is: 'trace' };
   if (isRecordedRun(text)) return { is: 'recordedRun' };
   if ((/\.raft$/i.test(name) || TEXT_FORM.test(head)) && !NOT_TEXT_FORM.test(head)) return { is: 'textForm' };
-  // The reader of histories skips a fence.
+  // A fenced history is not reported, because the reader of histories skips the fence.
   if (FENCED_JSON.test(head) && !JSON_START.test(head) && !JSON_HISTORY.test(head) && !head.includes(':invoke'))
     return { is: 'fenced' };
   const isJson = JSON_START.test(head) || (/\.jsonc?$/i.test(name) && !head.includes(':invoke'));

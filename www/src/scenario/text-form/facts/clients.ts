@@ -90,7 +90,7 @@ const readClient = (line: Line): string | undefined => (line.takes('as') ? readT
 const isStale = (read: OperationView, run: Cluster): boolean => stalenessOf(read, run.history(), run) !== null;
 const isRead = ({ kind }: OperationView): boolean => kind === 'get';
 
-/** A `cluster` line can add a load, whose clients count only if they are named. */
+/** The last request that `isMeant`, of one client or of any. The clients of a load count only if they are named. */
 function lastRequest(
   run: Cluster,
   client: string | undefined,

@@ -1,4 +1,4 @@
-// What a row of the table of facts can say, and the helpers that rows share.
+// The type of a row in the table of facts, and the helpers that rows share.
 
 import type { RaftError } from '../../../engine/error.js';
 import type { Cluster, Condition } from '../../../engine.js';

@@ -133,7 +133,7 @@ export const SERVER_FACTS = {
   }),
 };
 
-/** A server may be named `term` too. */
+/** Whether the line names a term. A number must follow the word, because a server may be named `term` too. */
 export const namesTerm = (line: Line): boolean => /(^| )term \d/.test(line.remaining.join(' '));
 export const readTerm = (line: Line): number => line.integer(1, MAX_TERM);
 

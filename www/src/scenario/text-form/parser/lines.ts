@@ -4,7 +4,7 @@ import { textError } from '../reasons.js';
 import { inLine } from './line.js';
 
 export const MAX_LINES = 200;
-/** At up to three bytes each, this is within the engine's limit for a text. */
+/** In characters. At up to three bytes each, a line is within the engine's limit for a text. */
 const MAX_LINE_LENGTH = 2_000;
 
 /** The lines that are not blank or comments, with their numbers. */

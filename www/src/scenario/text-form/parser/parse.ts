@@ -56,7 +56,7 @@ function readScript(text: string): Script {
       Object.assign(script.settings, read);
     }
   }
-  // They are read last, so that the servers that the script adds keep their ids.
+  // Buttons are read last, so that the servers that the script adds keep their ids.
   if (buttons.length > 0)
     script.buttons = readButtons(buttons, (line, written) => readLine(line, written, names, true));
   checkAllowLines(text, script.buttons?.[0]?.line);
@@ -89,7 +89,10 @@ export function refuseAdditions(script: Script): void {
   }
 }
 
-/** Without an `allow` line, a mistake is reported at the first button, which implies one. */
+/**
+ * Throws if `allow` is invalid or conflicts with another option. Without such a line, it reports that at the first button, which implies
+ * one.
+ */
 function checkAllowLines(text: string, button?: number): void {
   const lines = optionLines(text, 'allow');
   const first = lines[0]?.line ?? button;
@@ -145,7 +148,9 @@ function readLine(number: number, written: string, names: string[], isInButton =
   }
 }
 
-/** The word at fault may look right, as with a soft hyphen or a terminal's colour code. */
+/**
+ * Names an invisible character in the word at fault, such as a soft hyphen or a terminal's colour code, because the word may look right.
+ */
 function withInvisibleCharacter(error: RaftError, line: Line): RaftError {
   const word: string = Object(error.details).word ?? '';
   const code = /(?!\s)[\p{Cc}\p{Cf}]/u.exec(word)?.[0].codePointAt(0);

@@ -25,7 +25,7 @@ export const CAPTIONS = {
   },
 } satisfies Record<string, Row>;
 
-/** `#3` is an entry here, so only a `#` before something else starts a comment. */
+/** Reads a `highlight` line. `#3` is an entry here, so only a `#` that no digit follows starts a comment. */
 function highlight(line: Line): Highlight {
   const text = line.tail
     .replace(/(?<!\S)(?:#(?!\d)|\/\/).*/s, '')
