@@ -1,3 +1,5 @@
+// The types of the findings that explain why a cluster makes no progress. sandbox/why/stalls.ts finds them.
+
 import type { Intervention } from './cluster/disks.js';
 import type { VoterSet } from './cluster/majority.js';
 import type { ExtraTimeoutCause } from './events/extra-timeouts.js';

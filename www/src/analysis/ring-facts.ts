@@ -1,3 +1,5 @@
+// The types of what the ring shows besides the frame, such as quorums, link qualities, clients and lost messages, and their helpers.
+
 import type { Action, OperationView, Scenario } from './index.js';
 
 /** What the ring shows of a run besides its current frame. */

@@ -40,7 +40,8 @@ import { answerTo, isEventRef, type Question } from './why/question.js';
 
 /**
  * The console API. An action pauses playback, stops at `breakOn` and returns its events. Of more than 100,000, it returns the last,
- * with a warning. A wrong or extra argument throws a `RaftError` and changes nothing. A server is a number, a name such as `'S1'`, or `'leader'`.
+ * with a warning. A wrong or extra argument throws a `RaftError` and changes nothing. A server is a number, a name such as `'S1'`, or
+ * `'leader'`.
  */
 export interface RaftConsole {
   /** `null` until the element is ready. */
@@ -159,9 +160,9 @@ export interface RaftConsole {
   tracks(on?: boolean): void;
 }
 
-/** A call has acted before it knows its number of events, so it cannot refuse to return millions. */
+/** The most events that a call returns. It has acted before it knows their number, so it omits the earlier ones and does not throw. */
 const MAX_EVENTS = 100_000;
-/** So that a mistyped number cannot freeze the tab for good. */
+/** Limits the steps of one call, so that a mistyped number cannot freeze the tab for good. */
 const MAX_STEPS = 1_000_000;
 
 const CLIENT = 'console';
@@ -326,7 +327,7 @@ export function createConsole(target: DebugTarget): RaftConsole {
       return eventsOf(() => {
         breakpoints().aim(null);
         const steps = breakpoints().advance(cluster(), until, MAX_STEPS);
-        // The hit must not stop the player the next time.
+        // Clears the breakpoint's hit, so that it does not stop the player the next time.
         breakpoints().take();
         const { timeMs } = cluster().frame().header;
         if (steps < MAX_STEPS) return;

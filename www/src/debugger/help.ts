@@ -1,3 +1,5 @@
+// The text of `raft.help()`, and the examples that the console adds to its errors.
+
 import { RaftError } from '../engine/error.js';
 import type { RaftConsole } from './console.js';
 
@@ -98,7 +100,7 @@ const GROUPS = {
 
 const HELP: Record<keyof RaftConsole, Entry> = Object.assign({}, ...Object.values(GROUPS));
 
-/** Another argument would not help against these. */
+/** The error codes that get no example, because another argument would not help. */
 const ENGINE_STATES = ['notReady', 'engineBusy', 'disposed', 'panic'];
 
 /** Runs a method of the console, and adds its example to the error for a wrong argument. */
@@ -113,7 +115,7 @@ export function withExample<T>(name: keyof RaftConsole, work: () => T): T {
   }
 }
 
-/** With its indent, a line has at most 60 characters, which fit into a console that is docked at the side. */
+/** Wraps and indents a text. A line has at most 60 characters, which fit into a console that is docked at the side. */
 const wrap = (text: string): string => text.replace(/(.{1,56})(?: |$)/g, '    $1\n');
 
 const describe = ([example, description]: Entry): string => `${example}\n${wrap(description)}`;

@@ -15,7 +15,7 @@ const TAKES_AN_EVENT =
 
 /** The chain of causes of an event: the first cause first, the event itself last. */
 export function causeChain(cluster: Cluster, event: EventRef): EventView[] {
-  // It comes from `raft.last(kind)`.
+  // `raft.last(kind)` returns `undefined` if there is no such event.
   if (event === undefined) throw new RaftError('invalidArgument', `there is no such event yet: ${UNTIL_IT_HAPPENS}`);
   const id = idOf(event);
   const chain = cluster.explain(id);
@@ -40,7 +40,7 @@ export function atStep<T>(cluster: Cluster, step: number, read: (cluster: Cluste
     return read(cluster);
   } finally {
     cluster.seek(current);
-    // It may have stood between two steps.
+    // Restores the time too, because the cluster may have been between two steps.
     if (cluster.frame().header.timeMs < timeMs) cluster.advanceTo(timeMs);
   }
 }

@@ -1,3 +1,5 @@
+// The checkers for arguments and for stored data, and the errors that they throw.
+
 import { RaftError } from './error.js';
 import { closestName } from './spelling.js';
 
@@ -117,7 +119,7 @@ export const text: Check<string> = (value, path) => {
   return wellFormed(value, path);
 };
 
-/** Rust strings are UTF-8, which cannot hold half of a surrogate pair. */
+/** Rejects a string with half of a surrogate pair, which the UTF-8 strings of Rust cannot hold. */
 function wellFormed(value: string, path: string): string {
   return /\p{Surrogate}/u.test(value) ? refuse(path, { type: 'unicode' }, value) : value;
 }

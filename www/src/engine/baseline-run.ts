@@ -160,7 +160,7 @@ export class BaselineRun extends BaselineState implements RunWith<'act'> {
     return marked.slice(0, limit).map(markerOf);
   }
 
-  /** Only the current one: the user cannot switch between them. */
+  /** Lists only the current branch, because the user cannot switch between branches. */
   branches(): BranchView[] {
     const { branch: id, headStep, endMs: endTimeMs } = this.view();
     const name = id === 0 ? 'main' : `branch ${id}`;
@@ -227,7 +227,7 @@ function frameOf(view: ContrastView): Float64Array {
   });
 }
 
-/** A marker names a Raft event. These designs have none for an anomaly, so only its `kind` and `text` describe it. */
+/** The marker of an event. These designs have no Raft event for an anomaly, so only its `kind` and `text` describe it. */
 function markerOf({ id, step, timeMs, server, name, sentence }: ContrastEventView): Marker {
   const place = { id, step, timeMs, server, kind: MARKED[name as keyof typeof MARKED], term: 0, text: sentence };
   return name === 'restarted'
@@ -235,7 +235,7 @@ function markerOf({ id, step, timeMs, server, name, sentence }: ContrastEventVie
     : { ...place, event: 'crashed', data: { writes: 0 } };
 }
 
-/** More than any run has. */
+/** The load of the setting `traffic`. */
 const TRAFFIC: Partial<LoadConfig> = { clients: 5, thinkMs: 40, keys: 2, operations: { get: 2, put: 1 } };
 const MARKED = { crashed: 'fault', restarted: 'fault', staleRead: 'violation', conflict: 'violation' } as const;
 

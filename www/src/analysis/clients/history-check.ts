@@ -4,7 +4,7 @@ import type { Packed } from '../../engine/formats/transcript.js';
 import type { Run, RunWith } from '../../engine/run.js';
 import type { HistoryReport, Level } from '../index.js';
 
-/** A history that is linearizable at one step was so at every earlier step. */
+/** The checker's result for all steps at once: a history that is linearizable at one step was so at every earlier step. */
 export interface HistoryCheck {
   /** The last step at which the history is known to be linearizable. */
   linearizableUntil: number;

@@ -7,7 +7,7 @@ import type { OperationView } from '../index.js';
 /** The mode that a read got. `noLease` asked for a lease and got ReadIndex. `unconfirmed` needed ReadIndex while that rule was off. */
 export type Service = NonNullable<OperationView['mode']> | 'noLease' | 'unconfirmed';
 
-/** `state` is the step in which `read.server` got the read, because a lease may begin or end later. `null` for a write. */
+/** How a read was served, or `null` for a write. `state` must be the step in which `read.server` got it: a lease may begin or end later. */
 export function serviceOf({ mode, server }: OperationView, state: RunState): Service | null {
   if (mode !== 'lease' && mode !== 'readIndex') return mode;
   if (mode === 'lease' && server !== null && leaseEndMs(state, server) !== null) return mode;
@@ -36,8 +36,8 @@ export function arrivalOf(read: OperationView, state: RunState): number | undefi
 }
 
 /**
- * When a server's lease ends unless it is renewed, in simulated time. `null` if it holds none. The clock of a paused leader
- * stands still, so its lease ends at `Infinity`.
+ * When a server's lease ends unless it is renewed, in simulated time. `null` if it holds none. The clock of a paused leader is stopped, so
+ * its lease ends at `Infinity`.
  */
 export function leaseEndMs(state: RunState, server: number): number | null {
   if (state.experiment.cluster.options?.leaseDriftPermille === undefined) return null;

@@ -13,8 +13,8 @@ export type ReadWait =
   | { type: 'entry'; index: number };
 
 /**
- * `null` if the read does not wait, or if the state does not show why. A server gives one reason for all its reads, so that
- * counts only for the reads to which it must apply. `operations` are the latest ones of the run.
+ * What a read waits for. `null` if it does not wait, or if the state does not show why. A server gives one reason for all its reads, so
+ * that counts only for the reads to which it must apply. `operations` are the latest ones of the run.
  */
 export function waitOf(read: OperationView, operations: readonly OperationView[], state: RunState): ReadWait | null {
   const { server, mode, outcome, client } = read;

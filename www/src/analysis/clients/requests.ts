@@ -38,7 +38,10 @@ export function latestRequests(
   return [...clients.values()];
 }
 
-/** Whether the server has reached the term of a leader that was elected after its answer. The evidence of a fault never expires. */
+/**
+ * Whether the server has reached the term of a leader that was elected after its answer. It is `false` for a stale read, and in a run with
+ * a violation.
+ */
 export function isExpired(run: Run, { operation: { returnedMs }, server, stale }: ClientFact): boolean {
   if (returnedMs === null || !server || stale) return false;
   const term = run.frame().servers[server - 1]?.term ?? 0;
@@ -51,7 +54,7 @@ export function isExpired(run: Run, { operation: { returnedMs }, server, stale }
   );
 }
 
-/** A request that ends because its server crashes is `unknown`, and has no answer. */
+/** Whether the server has crashed since it answered. A request that the crash itself ended is `unknown`, and has no answer. */
 function hasCrashedSinceAnswer(run: RunState, { returnedMs, outcome }: OperationView, server: number | null): boolean {
   if (returnedMs === null || !server || outcome === 'unknown') return false;
   return latestEvents(run, { server, kinds: ['crashed'] }).some(({ timeMs }) => timeMs >= returnedMs);

@@ -49,7 +49,7 @@ export interface ClusterMembership {
   servers: readonly MemberStatus[];
   /** The latest configuration that a majority of its voters stores, crashed or not. */
   agreed: Configuration;
-  /** That of the newest log. */
+  /** The configuration of the newest log. */
   latest: Configuration;
   /** The servers that a forced recovery left out. `agreed` and `latest` ignore their logs. */
   leftOut: readonly number[];

@@ -1,4 +1,5 @@
-// A follower sends ReadIndex again at its second heartbeat without a reply, so a read often has two requests and two replies.
+// Finds redundant ReadIndex messages. A follower sends ReadIndex again at its second heartbeat without a reply, so a read often has two
+// requests and two replies.
 
 import { type FrameMessage, MESSAGE_KIND } from '../../engine/frame.js';
 import type { RunState } from '../../engine/run.js';

@@ -22,7 +22,7 @@ const MAX_COMMITS = 16;
 
 /** The commits and truncations of a run. They come from its events, so nothing here assumes that Raft's rules are on. */
 export class EntryHistory {
-  /** Those up to the current step. */
+  /** The commits up to the current step. */
   commits: Event<'commitAdvanced'>[] = [];
   truncations: Truncation[] = [];
   readonly #run: Run;
@@ -66,7 +66,7 @@ export class EntryHistory {
     }
     this.#read = { branch, headStep, events: Math.max(since, events) };
     const all = this.#events.filter(({ id }) => id < events);
-    // Once every log is wiped, new entries can equal old ones.
+    // Ignores the events before the last time that all logs were wiped, because new entries can equal old ones.
     const past = all.slice(all.findLastIndex(({ kind }) => kind === 'wiped') + 1);
     this.commits = past.filter((event) => event.kind === 'commitAdvanced');
     this.truncations = past.filter((event) => event.kind === 'entriesTruncated');
@@ -140,8 +140,8 @@ export class EntryHistory {
   }
 
   /**
-   * Two clusters may each have an equal entry at one index, such as a no-op. A forced recovery has changed the voters before it in
-   * the logs of only one. That does not count if `own` was following `other`.
+   * Whether two logs belong to the same cluster at an index. Two clusters may each have an equal entry at one index, such as a no-op. A
+   * forced recovery has changed the voters before it in the logs of only one. That does not count if `own` was following `other`.
    */
   #isOneCluster(index: number, own: LogAt, other: LogAt): boolean {
     if (!this.#wasForced || (own.server === other.server && own.step === other.step)) return true;

@@ -50,7 +50,7 @@ export function sourceBase({ mayDownload }: { mayDownload: boolean }): URL | nul
 
 export function debugModules(): Promise<DebugModules> {
   modules ??= download().catch((error: unknown) => {
-    // A failed download may work the next time.
+    // Forgets a failed download, so that the next call tries again.
     modules = undefined;
     throw error;
   });
@@ -136,7 +136,7 @@ function checked(response: Response, url: URL): Response {
   return response;
 }
 
-/** Without its map the step still runs and pauses, so this is no error. */
+/** Warns if the source map is missing. That is no error, because the step still runs and pauses. */
 async function warnIfMissing(map: URL): Promise<void> {
   const response = await open(map, { method: 'HEAD' }).catch(() => null);
   if (!response || !isMissing(response)) return;
@@ -146,7 +146,7 @@ async function warnIfMissing(map: URL): Promise<void> {
   );
 }
 
-/** Object stores answer 403 for a missing file, and hosts of single-page applications send their page. */
+/** Whether a response means that the file is missing. Object stores answer 403, and hosts of single-page applications send their page. */
 const isMissing = ({ ok, status, headers }: Response): boolean =>
   [403, 404, 410].includes(status) || (ok && /^text\/html/.test(headers.get('content-type') ?? ''));
 

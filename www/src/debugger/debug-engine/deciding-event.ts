@@ -9,7 +9,10 @@ import type { Commands } from '../../store/commands/commands.js';
 
 type Decided = Extract<Commands['debug'], { event: number }>;
 
-/** `undefined` for a step without events. The last step of a staging move is only a note, so it stands for the whole move. */
+/**
+ * The event that decided a step, or `undefined` if it has none. The last step of a staging move is only a note, so it stands for the whole
+ * move.
+ */
 export function decisionOfStep(cluster: Cluster, step: number): Decided | undefined {
   const ofMove = decisionOfMove(cluster, step);
   if (ofMove) return 'step' in ofMove ? decisionOfStep(cluster, ofMove.step) : ofMove;

@@ -29,7 +29,7 @@ export function warnIfPaused({ isNewCall = false } = {}): void {
   );
 }
 
-/** A run with breakpoints has one instance for all its steps, and each other pause has its own. */
+/** The engine instances that have warned. A run with breakpoints has one instance for all its steps, and each other pause has its own. */
 const warnedOfClashes = new WeakSet<DebuggedStep['engine']>();
 
 function warnOfClashes({ engine }: DebuggedStep, names: readonly string[]): void {
@@ -76,7 +76,7 @@ export function steppedNode(server?: number): NodeVariables | undefined {
   if (!current) return undefined;
   noteRead('raft.node');
   const { engine, memory } = current;
-  // The paused step may be in the allocator, or have a frame above the stack pointer. This call must leave no trace.
+  // Saves the memory to restore it after this call: the paused step may be in the allocator, or have a frame above the stack pointer.
   const saved = new Uint8Array(memory.buffer).slice();
   engine.refreshing.value = 0;
   try {

@@ -72,7 +72,7 @@ export async function stepInto(
   return prepared.run();
 }
 
-/** Reads the cluster only before it first waits, so the run may move on meanwhile. */
+/** Prepares a pause in an event's step. It reads the cluster only before its first `await`, so the run may move on meanwhile. */
 export async function preparePause(
   cluster: Cluster,
   ref: EventRef,

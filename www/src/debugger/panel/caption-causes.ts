@@ -68,7 +68,7 @@ const OUTCOMES: Record<string, Outcomes> = {
   '>TimeoutNow': [['transfer']],
 };
 
-/** What these lines wait for may have happened before them. */
+/** The topics of lines that wait for a state, which may have been reached before the line began. */
 const STATES: ReadonlySet<string> = new Set(['waitForRestore', 'leader', 'vote', 'replication', 'commit', 'apply']);
 
 /** The leader applies these for the server that a line names. */

@@ -20,7 +20,7 @@ export const COMMIT: RuleId[] = ['advanceCommit', 'commitOwnTerm', 'commitMajori
 export const REPAIR: RuleId[] = ['installSnapshot', 'truncate'];
 export const STEP_DOWN: RuleId[] = ['leaveCluster', 'checkQuorum', 'higherTerm', 'yieldToLeader'];
 
-/** The rarest comes first. */
+/** The notable rules, the rarest first. */
 export const NOTABLE: Outcomes = [
   ['leaveCluster'],
   ['winElection'],
@@ -35,7 +35,7 @@ export const NOTABLE: Outcomes = [
   ['appendCommand', 'backUp', 'consistencyCheck', 'staleTerm', 'appendTerm', 'snapshotTerm', 'snapshotIsNew'],
 ];
 
-/** For time that passes, which may bring anything, and for a caption of which nothing is known. */
+/** The ranking for a wait, in which anything may happen, and for a caption of which nothing is known. */
 export const RANKING: Outcomes = [
   ...NOTABLE,
   ['appendNew'],
@@ -53,7 +53,10 @@ export function effectsIn(cluster: Cluster, first: number, last: number): Effect
   );
 }
 
-/** A check that is switched off has none. Nor has a follower's use of a configuration, which the leader has decided. */
+/**
+ * Whether a rule had an effect. A check that is switched off has none, nor has a follower's use of a configuration, which the leader
+ * decided.
+ */
 function hasEffect({ rule, outcome, event, place }: Applied): boolean {
   if (place === null || place === 'useConfiguration') return false;
   return (

@@ -101,7 +101,7 @@ export class Frames {
     this.#decoder.clear();
   }
 
-  /** A method of the log, for example, changes the `self` of the node that called it. */
+  /** Reads the callers' `&mut` variables again. A method of the log, for example, changes the `self` of the node that called it. */
   #updateCallers(memory: Uint8Array): void {
     for (const caller of this.stack.slice(0, -1))
       for (const variable of caller.borrowed ?? []) this.#read(caller, variable, memory);

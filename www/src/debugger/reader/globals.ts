@@ -1,4 +1,4 @@
-// Hover, watches and the conditions of breakpoints evaluate JavaScript, which finds a Rust name only if it is a global.
+// Exposes the variables of Rust as globals. Hover, watches and breakpoint conditions evaluate JavaScript, which finds only globals.
 
 import { type Fields, OPTION, typeNameOf, type Value } from '../debug-engine/rust-value.js';
 import { noteRead } from './condition-hint.js';

@@ -14,7 +14,7 @@ interface Located {
   origin: EventView;
 }
 
-/** Only snapshots have the entry, so it is committed. */
+/** An entry that only snapshots still have, which means that it is committed. */
 interface Compacted {
   commit: EventView;
 }

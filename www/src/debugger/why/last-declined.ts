@@ -6,7 +6,7 @@ import { eventOfRule, explainRule } from '../../analysis/algorithm/explain.js';
 import { eventsOfStep, stateAt } from '../../analysis/events/step-events.js';
 import type { Cluster, EventView } from '../../engine.js';
 
-/** Each is also the name of its line. */
+/** The rules that can decline a commit. Each is also the name of its line of Rust. */
 const CHECKS = ['commitOwnTerm', 'commitMajority'] as const;
 
 export interface Declined {
@@ -40,7 +40,9 @@ export function lastDeclined(cluster: Cluster, leader: number, index: number): D
   return undefined;
 }
 
-/** In order. A disk without latency stores an entry in the step of its append. */
+/**
+ * The events at which the leader may have counted copies, oldest first. A disk without latency stores an entry in the step of its append.
+ */
 function occasionsToCount(cluster: Cluster, server: number, index: number): EventView[] {
   const [win] = cluster.lastEvents({ server, kinds: ['becomeLeader'] });
   const { events: limit } = cluster.frame().header;

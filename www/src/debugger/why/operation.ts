@@ -42,7 +42,7 @@ export function answerForOperation(cluster: Cluster, called: Called): Answer {
   return waiting ?? { sentences: [describeUnanswered(cluster, server, request && isWrite(request))], event: latest };
 }
 
-/** `undefined` if that server has no read that waits. */
+/** Why a read waits at a server. `undefined` if that server has no read that waits. */
 function answerForWaitingRead(cluster: Cluster, server: number, arrival: EventView): Answer | undefined {
   const { readBlock, readBlocked } = cluster.inspect(server);
   if (!readBlock) return undefined;

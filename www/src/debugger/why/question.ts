@@ -21,7 +21,7 @@ export type Question = EventRef | EntryRef | ActOutcome | readonly { id: number 
 const position = is.integer(1);
 const entryShape = is.object({ entry: position, term: position });
 
-/** Any wrong value counts as an event too, and gets the error for one. An event also has an `index`. */
+/** Whether a question names an event, which may have an `index` too. Any invalid value counts as one, and gets the error for an event. */
 export function isEventRef(question: Question): question is EventRef {
   const has = (key: string): boolean => key in Object(question);
   return !Array.isArray(question) && (has('id') || !['firstEvent', 'entry', 'index'].some(has));
@@ -37,7 +37,7 @@ export function answerTo(cluster: Cluster, question: Question): Answer {
   return answerForEntry(cluster, position(entry, 'entry'), term);
 }
 
-/** A console's action returns its events, of which the first is the request. */
+/** The request among the events that an action of the console has returned. It is the first of them. */
 function requestAmong(cluster: Cluster, [first]: readonly { id: number; text?: string }[]): EventView {
   if (first === undefined) throw new RaftError('invalidArgument', 'this list has no event to explain');
   const event = eventOf(cluster, first);
@@ -69,7 +69,7 @@ const onAnotherBranch = (): RaftError =>
     'this request was made on another branch: go back to it, or ask about { entry: index }',
   );
 
-/** `acted` is the event of an action. The request or the entry that it has led to is among the events of its step. */
+/** Answers for the request or the entry that an action has led to. `acted` is the event of that action. */
 function answerForRequest(cluster: Cluster, acted: EventView): Answer {
   const effects = eventsOfStep(cluster, acted.step).filter(({ cause }) => cause === acted.id);
   for (const event of effects) {

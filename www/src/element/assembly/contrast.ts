@@ -45,7 +45,7 @@ export async function loadCode(language: string): Promise<LoadedCode> {
       const t = store.named(strings);
       if (figure) return fullFigureLook(store, figure, t, PANELS);
       const look = applicationLook(store, t, allPanels(t, PANELS), () => MAIN);
-      // The site stores the user's other runs, so it has to say that it does not store this one.
+      // On the site, warns that this run is not stored, because the user's other runs are.
       const warns = signal(root.host.hasAttribute('data-site'));
       const isModified = computed(() => (store.run as BaselineRun | null)?.isModified === true);
       return {

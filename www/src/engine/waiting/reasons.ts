@@ -1,6 +1,9 @@
 import { errorsOf } from '../error.js';
 
-/** The errors of `submit`, `waitFor` and `advance`. They stand apart from the engine's others, which a recorded figure downloads too. */
+/**
+ * The errors of `submit`, `waitFor` and `advance`. They are separate from the engine's other errors, so that a recorded figure does not
+ * download them.
+ */
 export const WAITING = {
   submitWithoutLeader: ['refused', 'there is no running leader: first call waitFor(() => cluster.leader())'],
   notAGoal: ['invalidArgument', 'goal must be a function, a condition or the result of submit(), got {got}'],

@@ -20,7 +20,7 @@ const DEFAULT_WITHIN_MS = 10_000;
 /** Ends a wait in which little or no simulated time passes. */
 const MAX_STEPS = 1_000_000;
 
-/** Returns the value of a function. For another goal, it returns nothing. */
+/** Returns the truthy value of a goal that is a function. For another goal, it returns nothing. */
 export function waitFor(cluster: Cluster, goal: Goal, options: WaitOptions): unknown {
   const check = checkOf(cluster, goal);
   const { withinMs = DEFAULT_WITHIN_MS } = is.object({ withinMs: is.amount })(options, 'options');

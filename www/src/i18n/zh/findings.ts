@@ -1,3 +1,5 @@
+// The Chinese sentences for the findings that explain why a cluster makes no progress.
+
 import type { ExtraTimeoutCause, ExtraTimeoutReason } from '../../analysis/events/extra-timeouts.js';
 import type { Absence, Finding, Missing, UnknownCommit } from '../../analysis/findings.js';
 import { explainLostCommit } from '../lost-commit.js';

@@ -17,7 +17,7 @@ export const list = (items: string[]): string => new Intl.ListFormat('en-GB').fo
 export const outOf = (have: number, { total, of }: Pick<Tally, 'total' | 'of'>): string =>
   have === 1 && total === 1 ? `the only ${NOUNS[of]}` : `${have} of ${total} ${NOUNS[of]}${total === 1 ? '' : 's'}`;
 
-/** A count that follows a number is spelled out, because “term 3. 3 of 5” reads as 3.3. */
+/** Joins sentences. A count that follows a number is spelled out, because “term 3. 3 of 5” reads as 3.3. */
 export const joinSentences = (sentences: readonly string[], space: string): string =>
   sentences
     .map((sentence, i) =>
@@ -32,7 +32,7 @@ export const joinSentences = (sentences: readonly string[], space: string): stri
 /** “5 个节点”. */
 export const totalZh = ({ total, of }: Pick<Tally, 'total' | 'of'>): string => `${total} 个${NOUNS_ZH[of]}`;
 
-/** `areAll` is true if these are all the servers on screen. */
+/** Lists servers by name, or only counts them if they are many. `areAll` is true if these are all the servers on screen. */
 export const listServers = {
   en: (names: string[], { areAll = false } = {}): string =>
     names.length > MAX_NAMES ? `${areAll ? 'all ' : ''}${spellOut(names.length)} servers` : list(names),
@@ -40,7 +40,9 @@ export const listServers = {
     names.length > MAX_NAMES ? `${areAll ? '全部 ' : ''}${names.length} 个节点` : names.join('、'),
 };
 
-/** Servers as the subject that begins a sentence. A count such as “five servers” gets a capital letter, and server names stay as they are. */
+/**
+ * Servers as the subject that begins a sentence. A count such as “five servers” gets a capital letter, and server names stay as they are.
+ */
 export const asSubject = (servers: string, count: number): string =>
   count > MAX_NAMES ? capitalize(servers) : servers;
 

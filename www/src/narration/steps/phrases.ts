@@ -21,7 +21,7 @@ export const timeRange = (minMs: number, maxMs = minMs): string =>
 export const entries = ({ first, last }: { first: number; last: number }): Phrase =>
   first === last ? say(`entry ${first}`, `条目 ${first}`) : say(`entries ${first}–${last}`, `条目 ${first}–${last}`);
 
-/** In Chinese it may end in a Latin letter, so put it before punctuation. */
+/** The noun for a message. In Chinese it may end in a Latin letter, so put it before punctuation. */
 export function messageNoun({ kind, entries }: MessageData): Phrase {
   if (kind.endsWith('Reply')) return say('reply', '响应');
   if (kind === 'AppendEntries' && entries === 0) return say('heartbeat', '心跳');

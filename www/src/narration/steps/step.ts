@@ -23,7 +23,7 @@ const MAX_CAUSES = 6;
 /** The fields of events that hold a user's text. */
 const USER_TEXTS = ['client', 'key', 'value', 'expected', 'result', 'command'];
 
-/** It reads the run through `Run.at`, so it is valid only until the next call of that. */
+/** One step of a run. It reads the run through `Run.at`, so it is valid only until the next call of that. */
 export class Step {
   readonly events: EventView[];
   /** The server that acts, or 0 if there is none. */
@@ -102,7 +102,7 @@ export class Step {
     return new Reach(this.#run, this.after, { countsHeld: true });
   }
 
-  /** It moves the cursor of `Run.at`, but leaves it at this step. */
+  /** The stages of snapshots in this step. Reading them moves the cursor of `Run.at`, but leaves it at this step. */
   readSnapshotStages(): SnapshotStage[] {
     return this.events.flatMap((event) => snapshotStageOf(this.#run, event) ?? []);
   }

@@ -23,7 +23,7 @@ import { messageFate, messageNotes, removalNotes, serverNotes } from './notes.js
 
 /** The entries of an AppendEntries that are listed. */
 const MAX_ENTRIES = 20;
-/** So many peers fit side by side, if their names have at most so many characters. */
+/** The most peers that fit side by side, and the longest name that they may then have. */
 const SIDE_BY_SIDE = { peers: 4, characters: 8 };
 
 export interface InspectorState {
@@ -51,7 +51,8 @@ export class InspectorView extends PanelView {
     }
     const { focused } = this;
     render(content, this.root);
-    // If the focused button is gone, the focus would move to Crash, where the next Space or Enter does harm.
+    // If the focused button is gone, focuses the heading. Otherwise the focus would move to Crash, and the next Space or Enter would press
+    // it.
     if (isCluster && focused && !focused.isConnected) this.root.querySelector('h3')?.focus({ preventScroll: true });
   }
 

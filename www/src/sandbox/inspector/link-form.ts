@@ -118,7 +118,7 @@ export class LinkForm extends PanelView {
     if (now === this.#about) return;
     this.#about = now;
     this.#draft = { min: String(min), max: String(max), loss: String(lossPermille / 10) };
-    // Lit knows what it has written into the fields, not what the user has.
+    // Sets the fields directly, because Lit knows only what it has written into them, and not what the user has typed.
     for (const [name, value] of Object.entries(this.#draft)) {
       const field = this.root.querySelector<HTMLInputElement>(`.link-form [name="${name}"]`);
       if (field) field.value = value;

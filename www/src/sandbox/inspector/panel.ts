@@ -30,7 +30,7 @@ export const mount: RunMount = ({ store, root, t, id, invalidate }) => {
   const actions = new MoreActionsView(host('actions', '.more-actions > div'));
   const messages = new MessageListView(host('messages', '.messages > div'));
   const list = root.querySelector('.messages') as HTMLDetailsElement;
-  /** The list stands first for as long as this stays selected. */
+  /** The list of messages comes first for as long as this stays selected. */
   let selectedAtListing: Selection | null | undefined;
   let lastSelection = store.state.selection;
   let focusesLink = false;
@@ -38,7 +38,7 @@ export const mount: RunMount = ({ store, root, t, id, invalidate }) => {
     update(run) {
       const { selection } = store.state;
       if (selection !== selectedAtListing) root.classList.remove('messages-first');
-      // The open list would push the state of a newly selected server out of view.
+      // Closes the list, which would push the state of a newly selected server out of view.
       if (selection !== lastSelection && selection?.kind === 'server') list.open = false;
       lastSelection = selection;
       root.classList.toggle('inspects-server', selection?.kind === 'server');

@@ -185,7 +185,7 @@ function tabList(props: Props): TemplateResult {
   `;
 }
 
-/** The notice can be closed, because the playback menu also leads back. */
+/** Whether the notice that leads back to the previous run is shown. It can be closed, because the playback menu also leads back. */
 function hasBackNotice({ state, hasActed }: Props): boolean {
   const kept = state.stack.at(-1);
   if (!kept) return false;
@@ -199,7 +199,7 @@ function offerNotice({ text, label, accept, dismiss }: Offer, t: Strings): Templ
     ${dismissButton(dismiss, t)}</div>`;
 }
 
-/** Only a run of Raft can be saved as a file. */
+/** The warning that the user's work is not stored. For a run of Raft, it offers to save a file. */
 function storageWarning({ t, warning, hasCluster, dispatch }: Props): TemplateResult | typeof nothing {
   if (!warning?.problem) return nothing;
   const save = () => dispatch({ name: 'share', detail: { do: 'recording' } });

@@ -31,7 +31,7 @@ export class StepLine {
 
   constructor(context: PanelContext<Strings>) {
     this.#context = context;
-    // An effect sees the pause and the step of one press apart. The panel's update would see them together.
+    // Uses an effect, which sees the pause and the step of one press separately. The panel's update would see them together.
     this.dispose = effect(() => void context.store.attempt(() => this.#follow()));
     void this.#load();
   }
@@ -74,7 +74,7 @@ export class StepLine {
     const { store } = this.#context;
     const { step } = run.frame().header;
     if (isDebugged || (this.isStepped && !store.replay)) return step;
-    // Only a user who goes to a step is told that it shows nothing, as when the timer of a spare fires. A caption speaks for its step.
+    // Only a user who goes to a step is told that it shows nothing, as when the timer of a spare fires. A step with a caption is kept too.
     return this.#findNews(run)?.step ?? (store.playback?.caption || isVisibleStep(run, step) ? step : 0);
   }
 
@@ -96,7 +96,7 @@ export class StepLine {
   #textOf(run: Run, step: number): string {
     const describe = this.#describe.value;
     if (!describe) return '';
-    // Such a step only carries the caption, which speaks for it.
+    // A step that only carries the caption gets no sentence of its own.
     const isSilent = (): boolean => !isVisibleStep(run, step) && !eventsOfStep(run, step).some(isMoveNote);
     if (step > 0 && this.#context.store.playback?.caption && isSilent()) return '';
     const position = `${run.frame().header.branch} ${step}`;

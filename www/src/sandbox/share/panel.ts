@@ -1,3 +1,5 @@
+// The share dialog: makes the links and the embed code of a run, and saves its recording and its exports.
+
 import { rulesEverOffOnBranch } from '../../analysis/cluster/modified.js';
 import { type Cluster, EXPORT_FORMATS, type ExportFormat } from '../../engine.js';
 import type { ShareCommand } from '../../store/commands/share-command.js';
@@ -59,7 +61,7 @@ export const mount: Mount = (context) => {
     return { link, builder, embed };
   }
 
-  /** Compression is asynchronous. One link is made at a time, and the next update starts another if the run has moved on. */
+  /** Updates the links, one at a time because compression is asynchronous. The next update starts again if the run has moved on. */
   async function refreshLink(cluster: Cluster): Promise<void> {
     const { branch, step, headStep, timeMs } = cluster.frame().header;
     const key = JSON.stringify([
@@ -163,7 +165,7 @@ export const mount: Mount = (context) => {
   };
 };
 
-/** A recording includes the steps after the current one, so a rule that is switched off later also marks it. */
+/** The file name of a recording. A rule that is switched off at a later step also marks it, because the recording has those steps. */
 function recordingName(cluster: Cluster): string {
   return fileName(cluster.experiment.id, rulesEverOffOnBranch(cluster).length > 0, 'recording.json');
 }

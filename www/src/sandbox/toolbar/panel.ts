@@ -69,7 +69,7 @@ export function mount(context: PanelContext<Strings>): Panel {
     const open = openSheet();
     if (!open) return;
     const find = (selector: string) => hosts[open].querySelector<HTMLElement>(selector);
-    // On a touch screen, a text field would raise the keyboard over the form.
+    // Focuses no text field on a touch screen, where that would raise the keyboard over the form.
     const field = matchMedia('(pointer: coarse)').matches
       ? null
       : (find('[name="value"]') ?? find('[name="key"], textarea'));
@@ -77,14 +77,14 @@ export function mount(context: PanelContext<Strings>): Panel {
     if (field instanceof HTMLInputElement) field.select();
   }
 
-  /** Without a leader or a minority to cut off, the user picks the sides. */
+  /** Cuts the leader off from the majority. Without a leader or a minority to cut off, it lets the user pick the sides. */
   function cutOffLeader(cluster: Cluster): void {
     const mustPick = whyUnavailable(cluster.frame(), 'partition') !== undefined;
     if (mustPick || store.state.picked) dispatch(root, 'pick', mustPick ? [] : null);
     if (!mustPick) dispatch(root, 'act', partitionOf(cluster));
   }
 
-  /** At most one of the two applies. */
+  /** The two menu items that split the vote. At most one of them is enabled. */
   function splitVoteItems(cluster: Cluster): TemplateResult[] {
     const { move, isEnabled } = splitVoteOffer(cluster);
     const { name, splitHint, crashAndSplit, crashAndSplitHint } = stagingLabels(t);
@@ -175,7 +175,7 @@ export function mount(context: PanelContext<Strings>): Panel {
     const { name, value } = target as HTMLInputElement;
     if (name !== 'key' && name !== 'value') return;
     typed.type(name, value);
-    // Enter may follow before the next frame.
+    // Updates at once, because Enter may be pressed before the next frame.
     if (store.cluster) update(store.cluster);
   });
   let givenLogs: Promise<GivenLogsView | undefined> | undefined;

@@ -16,7 +16,7 @@ export interface ViolationsState {
   all: readonly ViolationView[];
 }
 
-/** A fact is a clause, because a report joins several. */
+/** Turns a fact into a sentence. Facts are clauses, because a report joins several. */
 const asSentence = (fact: string, tag: string): string =>
   languageIn(tag) === 'zh' ? `${fact}。` : `${capitalize(fact)}.`;
 

@@ -20,7 +20,7 @@ export const mount: RunMount = (context) => {
   let answer: { key: string; note: string | undefined } | null = null;
   let question: readonly unknown[] = [];
 
-  /** Asking the same question again changes no state, but must bring the answer into view. */
+  /** Brings the answer into view when the same question is asked again, which changes no state. */
   function onCommand(event: Event): void {
     if ((event as CustomEvent<Command>).detail.name !== 'why') return;
     question = [];
@@ -29,7 +29,7 @@ export const mount: RunMount = (context) => {
   const mounted = new AbortController();
   root.getRootNode().addEventListener(COMMAND_EVENT, onCommand, { capture: true, signal: mounted.signal });
 
-  /** The answer stays while the user follows it to other moments. Another branch or a new action may change it. */
+  /** The answer about a link. It stays while the user follows it to other moments, until the branch or the latest action changes. */
   function explainLink(run: Run, subject: Link, markers: readonly Marker[]) {
     const key = `${run.frame().header.branch} ${markers.findLast(({ event }) => event === 'acted')?.id}`;
     if (link?.subject !== subject || link.key !== key)
@@ -37,7 +37,7 @@ export const mount: RunMount = (context) => {
     return link;
   }
 
-  /** A server that was still in its initial state when the user asked may have changed since. */
+  /** The event behind a server's current state. A server that was in its initial state when the user asked may have changed since. */
   function lastChange(run: Run, subject: Selection | null, markers: readonly Marker[]): number | null {
     if (subject?.kind !== 'server') return null;
     const { header, servers } = run.frame();
@@ -50,7 +50,7 @@ export const mount: RunMount = (context) => {
     return server.event;
   }
 
-  /** Reading the note replays earlier steps, so it is read once. */
+  /** The note on an answer. It is cached, because reading it replays earlier steps. */
   function noteOn(run: Run, event: EventView | undefined): string | undefined {
     const key = `${run.frame().header.branch} ${event?.id} ${event?.text} ${context.t.tag}`;
     if (answer?.key !== key) answer = { key, note: event && answerNote(run, event, context.t) };

@@ -55,7 +55,7 @@ export class StepThroughView extends PanelView {
     this.#values = new ValuesView(props.words, () => this.#draw());
     this.root.addEventListener('keydown', (event) => this.#press(event));
     this.#draw();
-    // `showModal` would leave the page inert if a new layout hid the panel.
+    // Opens it as a popover, because `showModal` would leave the page inert if a new layout hid the panel.
     this.#find('dialog').showPopover();
     this.#scrollToLine();
     this.#find('[data-move="over"]').focus({ preventScroll: true });
@@ -133,7 +133,7 @@ export class StepThroughView extends PanelView {
     );
   }
 
-  /** A disabled button would lose the focus, and the keys with it. */
+  /** The button of a move. It uses `aria-disabled`, because a disabled button would lose the focus, and the keys with it. */
   #button(move: Move): TemplateResult {
     const { words } = this.#props;
     const { place } = this.#cursor.rule;

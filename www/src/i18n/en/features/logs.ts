@@ -17,7 +17,7 @@ export const logs = {
   members: (voters: string, old: string, learners: string): string =>
     `${old && `old voters ${old}; new `}voters ${voters}${learners && `; learners ${learners}`}`,
   snapshotThrough: (index: number, term?: number): string => `snapshot through ${index}${term ? `, term ${term}` : ''}`,
-  /** All that a snapshot's look says. A term of 0 is left out. */
+  /** Describes in words all that the drawing of a snapshot shows. A term of 0 is left out. */
   snapshot: (facts: SnapshotFacts): string => {
     const { lastIncludedIndex: last, lastIncludedTerm, lastDiscardedIndex, isRestoring } = facts;
     const first = lastDiscardedIndex + 1;
@@ -53,7 +53,7 @@ export const logs = {
     wasCommitted: 'overwritten, was committed',
     wasAcknowledged: 'overwritten, was acknowledged',
   },
-  /** What the key of a figure in a post says besides. A lesson's has `term` too. */
+  /** Further strings for the legend of a figure in a post. A lesson's legend uses `term` too. */
   postKey: {
     show: 'Show the whole legend',
     term: 'term',

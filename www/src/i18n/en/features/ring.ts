@@ -40,9 +40,9 @@ export const cluster = {
     old: (granted: number, voters: number): string => `old ${granted} of ${voters}`,
     new: (granted: number, voters: number): string => `new ${granted} of ${voters}`,
   },
-  /** `null` stands for all servers. */
   /** Commands that are only labels, in a server's state. */
   applied: (labels: string[]): string => `applied ${labels.join(', ')}`,
+  /** `null` stands for all servers. */
   stateOf: (servers: string | null, values: string) => `${servers ?? 'All servers'}: ${values}`,
   writingSnapshot: (percent: number): string => `writing snapshot ${percent}%`,
   receivingSnapshot: (percent: number): string => `snapshot ${percent}%`,

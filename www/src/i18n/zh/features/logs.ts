@@ -1,7 +1,7 @@
 import type { Cell, IndexPointer, Reference } from '../../../scenario/presentation/log-cells.js';
 import type { Strings } from '../../index.js';
 
-/** 日志。 */
+/** The Chinese strings of the logs panel. */
 export const logs: Strings['logs'] = {
   title: '日志',
   label: '所有节点的日志，按索引对齐',

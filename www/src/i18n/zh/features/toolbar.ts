@@ -1,6 +1,6 @@
 import type { Strings } from '../../index.js';
 
-/** 沙盒的工具栏。 */
+/** The Chinese strings of the Sandbox's toolbar. */
 export const toolbar: Strings['toolbar'] = {
   label: '操作',
   more: '工具',
