@@ -33,7 +33,7 @@ export function contentOf(document: Document, replaced: Found[], dropped: AnyNod
   const regions = new Map<AnyNode, Region>();
   for (const { node, block } of replaced) if (block) regions.set(node, 'box').set(block.source, 'lines');
   const content: Content[] = [];
-  // The parser repeats a link that is never closed, in each element after it.
+  // Each link is listed once, because the parser repeats one that is never closed in each element after it.
   const links = new Set<string>();
   const visit = (node: AnyNode, outer: Region) => {
     let region = regions.get(node) ?? outer;
@@ -64,7 +64,7 @@ export function contentOf(document: Document, replaced: Found[], dropped: AnyNod
 
 /** Throws unless the baked page has all of `expected`, in the same order. */
 export function checkContent(expected: Content[], bakedPage: string): void {
-  // Texts that a block has separated may have become one.
+  // Compares one joined string, because texts that a block separated may have become one text node.
   const present = contentOf(parseHtml(bakedPage, { locations: false }), [])
     .map(({ key }) => key)
     .join('');

@@ -1,4 +1,5 @@
-// Tells why an election starts and how it ends, and why a leader steps down. A server that keeps failing for one reason is told once.
+// Writes the captions that say why an election starts, how it ends, and why a leader steps down. A server that keeps failing for one
+// reason is mentioned once.
 
 import { isNetworkChange } from '../../analysis/action-kinds.js';
 import { stateAt } from '../../analysis/events/step-events.js';
@@ -95,7 +96,10 @@ class ElectionPlan {
     }
   }
 
-  /** A removed server, or one without a majority in reach, fails in every term. */
+  /**
+   * Plans one caption for a removed server or one without a majority in reach, which fails in every term. Returns whether the campaign
+   * is such a case.
+   */
   #planHopeless(campaign: Campaign): boolean {
     const { run, words } = this.#draft;
     const { step, server } = campaign;
@@ -148,7 +152,7 @@ class ElectionPlan {
     });
   }
 
-  /** A refusal is told when it happens, although the candidate gives up only later. */
+  /** Plans a caption at the last refusal, although the candidate gives up only later. Returns whether there were refusals. */
   #planRefusals(campaign: Campaign): boolean {
     const draft = this.#draft;
     const { server } = campaign;
@@ -216,7 +220,7 @@ class ElectionPlan {
     );
     if (!this.#isForced(campaign) && this.#announced.some((one) => one.step > since)) return false;
     this.#announced.push(campaign);
-    // A single voter wins at once.
+    // A single voter wins at once, so the caption of the win covers the start.
     if (campaign.wonAt === step) return false;
     this.#planned.push({ step, about: aboutStart(campaign), write: (now) => [this.#describeStart(now, campaign)] });
     return true;

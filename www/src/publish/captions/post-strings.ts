@@ -84,7 +84,6 @@ interface OverwrittenWrites {
 const MAX_LISTED = 3;
 
 const by = (count: number, one: string, many: string): string => (count === 1 ? one : many);
-/** Only for our own words. The names of servers and the users' keys stay as they are. */
 const some = (tally: Tally): string => outOf(tally.have, tally);
 const all = ({ total, of }: Tally): string => `${total === 2 ? 'both' : `all ${spellOut(total)}`} ${NOUNS[of]}s`;
 const isMajority = ({ have, total }: Tally): boolean => 2 * have > total;
@@ -221,7 +220,7 @@ const en = {
     if (count <= MAX_LISTED) return `${who} ${by(count, 'writes', 'write')} ${list(what.entries)}${to}.`;
     return `Clients send ${spellOut(count)} writes${to}, from ${what.entries[0]} to ${what.entries.at(-1)}.`;
   },
-  /** It follows the sentence of `asks`. */
+  /** This sentence follows that of `asks`. */
   mustWait: ({ kind, count }: Requests, cause: WaitCause) =>
     `The ${kind === 'other' ? 'request' : kind}${count > 1 ? 's' : ''} must wait, because ${because(cause)}.`,
   waits: (what: Requests, cause: WaitCause | undefined, { isStill }: { isStill: boolean }) =>

@@ -1,4 +1,4 @@
-// Says how things stand, in the first caption of a post and in the last.
+// Describes the state of the cluster in the first caption of a post and in the last.
 
 import { stateAt } from '../../analysis/events/step-events.js';
 import type { FrameServer } from '../../analysis/index.js';
@@ -40,7 +40,7 @@ function noteLeader(draft: CaptionDraft): void {
   if (leader) draft.about('state', subjectOfLatest(draft, ['becomeLeader'], [leader.id]));
 }
 
-/** Call it last. It has a caption of its own, unless the run ends at the step of another one. */
+/** Describes the final state, so call it last. The ending has a caption of its own, unless the run ends at the step of another one. */
 export function tellEnding(draft: CaptionDraft): void {
   const { span, words } = draft;
   const series = requestSeries(draft);
@@ -87,7 +87,7 @@ export function tellEnding(draft: CaptionDraft): void {
   noteLeader(draft);
 }
 
-/** A playing figure hides a caption when the picture changes. With Auto traffic it never settles. */
+/** Identifies the picture, since a playing figure hides a caption when that changes. It is empty with Auto traffic, which never settles. */
 const pictureOf = ({ run, span }: CaptionDraft): string => (span.hasTraffic ? '' : pictureKey(run));
 
 /** The servers whose logs differed from the others for longer than it takes to replicate an entry. */
@@ -105,7 +105,7 @@ function serversThatLagged(draft: CaptionDraft): number[] {
   return [...lacking, ...truncated];
 }
 
-/** Healing the network leaves its loss rates as they are. */
+/** The sentence about links that still lose messages, if any do. Healing the network leaves its loss rates as they are. */
 export function describeLoss(draft: CaptionDraft): string | false {
   const { run, words } = draft;
   const { step, servers } = run.frame().header;
@@ -179,7 +179,7 @@ function describeProblems(draft: CaptionDraft, now: Situation, servers: readonly
   const candidates = running.filter((one) => isCandidate(one) && one.term > leader.term);
   const isCutOff = (one: FrameServer): boolean => candidates.includes(one) && !now.network.carries(leader.id, one.id);
   const term = Math.max(...candidates.filter(isCutOff).map((one) => one.term));
-  // A cut between two followers does no harm until one of them leads.
+  // Cuts between two followers are listed too, although they do no harm until one of the two leads.
   const cuts = reached.flatMap((a) =>
     reached.flatMap((b) =>
       a.id < b.id && now.network.linkFault(a.id, b.id) === 'cut' ? `${now.name(a)} ↔ ${now.name(b)}` : [],

@@ -1,4 +1,4 @@
-// Tells the safety violations and the lost writes.
+// Writes the captions for the safety violations and the lost writes.
 
 import { type CaptionDraft, groupAdjacent } from './draft.js';
 import { subjectOfStep } from './subjects.js';

@@ -20,7 +20,7 @@ export function steadySequenceReader(
   return (scene, run) => {
     const sequence = read(scene, run).sequence as Sequence;
     const columns = ofStories[run] ?? [];
-    // A highlight can show what is otherwise hidden.
+    // A frame keeps its own columns if a highlight shows one that the story otherwise hides.
     const suffice = sequence.columns.every(({ actor }) => columns.some((one) => one.actor === actor));
     return { ...scene, sequence: suffice ? { ...sequence, columns } : sequence };
   };

@@ -1,4 +1,4 @@
-// A figure's markup repeats its text, and a link or a recording may have branches that the figure does not play.
+// Removes the branches that a figure does not play from its link or recording, because the figure's markup publishes that text.
 
 import { can } from '../../engine/run.js';
 import { displayField, displayOf, withFigureLink } from '../../scenario/presentation/display.js';

@@ -36,7 +36,7 @@ export function drawDiagram(scene: PosterMoment, width: number): Block {
   const words = { ...t, ...{ en, zh }[languageIn(t.tag)] };
   const still = { progress: NOTHING, light: null, chosen: -1, hovered: -1, isFigure: true };
   const shapes = sceneOf({ ...still, history, axis, geometry, presentU, endU: presentU, words });
-  // No arrow runs through a label. A role's letter stays with its badge, which a later badge may cover.
+  // Labels are painted last, so that no arrow runs through one. A role's letter stays with its badge, which a later badge may cover.
   const labels = shapes.plot.filter((shape) => shape.kind === 'label').filter(({ fill }) => fill !== 'on-role');
   const plot = [
     ...shapes.plot.filter((shape) => shape.kind !== 'label' || !labels.includes(shape)),

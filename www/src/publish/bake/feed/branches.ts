@@ -28,7 +28,7 @@ export async function editsOfElement(found: Found, html: string): Promise<Edit[]
 /** A code block's text with only its current branch. Undefined unless it is a link or a recording with several branches. */
 export async function shownTextOfBlock(pre: Element): Promise<string | undefined> {
   const { text } = textOfBlock(pre);
-  // The block may be any other JSON, or a link that a summary has cut off.
+  // A text that cannot be opened stays as it is: it may be any other JSON, or a link that a summary has cut off.
   const shown = await shownText(text).catch(() => text);
   return shown === text ? undefined : shown;
 }

@@ -1,4 +1,5 @@
-// The HTML of a post in a feed. It is edited where it stands, so the rest of the feed keeps its spelling.
+// The types of a parsed feed, and the mapping of edits from a post's HTML to the feed's text. The HTML is edited in place, so the rest
+// of the feed keeps its spelling.
 
 import { escapeMarkup } from '../../../util/escape.js';
 import type { Edit } from '../page/page-source.js';
@@ -11,7 +12,7 @@ export interface Feed {
   posts: Post[];
 }
 
-/** Both readers recurse. A feed needs five levels, or some more with XHTML. */
+/** The deepest nesting that is read, because both readers recurse. A feed needs five levels, or some more with XHTML. */
 export const MAX_DEPTH = 500;
 export const TOO_DEEP = `it nests more than ${MAX_DEPTH} levels, the nesting limit`;
 

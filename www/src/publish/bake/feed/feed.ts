@@ -35,19 +35,22 @@ export interface BakedFeed {
 /** Whether a file that begins with these bytes is an RSS, Atom or JSON feed. */
 export const isFeed = (bytes: Uint8Array): boolean => [isXmlFeed, isJsonFeed].some((is) => is(legacyHookDecode(bytes)));
 
-/** `path` is relative to the site's root. */
+/**
+ * Replaces a feed's blocks with images. After an error, it returns the feed unchanged with a warning. `path` is relative to the site's
+ * root.
+ */
 export async function bakeFeed(path: string, bytes: Uint8Array, site: FeedSite, cache: ImageCache): Promise<BakedFeed> {
   const unchanged = { bytes, images: [], trimmed: 0, earlier: [], warnings: [] };
   try {
     if (bytes.length > MAX_PAGE_BYTES) throw new Error(`it has ${TOO_LARGE}; publish fewer posts in it`);
     if (![BLOCK, IMAGE_NAME].some((mark) => legacyHookDecode(bytes).search(mark) >= 0)) return unchanged;
     if (!isUtf8(bytes)) throw new Error(NOT_UTF8);
-    // With its byte order mark.
+    // This way of decoding keeps the byte order mark.
     const text = Buffer.from(bytes).toString();
     const read = isXmlFeed(text) ? readXmlFeed : readJsonFeed;
     const { edits, ...result } = await replaceBlocks(read(text), text, path, site, cache);
     const baked = spliceText({ bytes, text, encoding: 'utf-8' }, edits);
-    // In XHTML, the tags around a block may not be those that an HTML parser sees.
+    // Checks that the result still parses: in XHTML, the tags around a block may not be those that an HTML parser sees.
     if (edits.length > 0) read(baked);
     return { bytes: Buffer.from(baked), ...result };
   } catch (error) {
@@ -130,6 +133,6 @@ function editsIn(pre: Element) {
   return editsOf(node, block);
 }
 
-/** It is also well-formed XHTML. */
+/** An image that links to its post, as HTML that is also well-formed XHTML. */
 const linkedImage = (source: string, alternative: string, link: string): string =>
   `<p><a href="${escaped(link)}"><img src="${escaped(source)}" alt="${escaped(alternative)}"/></a></p>`;

@@ -4,7 +4,10 @@ import { findNodeAtLocation, type Node, type ParseError, parseTree, printParseEr
 import { nestsDeeperThan } from '../../../util/json.js';
 import { type Feed, MAX_DEPTH, type Post, SPELLINGS, TOO_DEEP } from './content.js';
 
-/** With sorted keys, `version` follows the items, and may lie beyond what is read of a large file. */
+/**
+ * Recognises a feed by `version` or by `feed_url`. With sorted keys, `version` follows the items, and may lie beyond what is read of a
+ * large file.
+ */
 export const isJsonFeed = (text: string): boolean =>
   /^\s*\{/.test(text) && /"version"\s*:\s*"https?:(\\?\/){2}jsonfeed\.org|"feed_url"\s*:/.test(text);
 
@@ -12,7 +15,7 @@ export const isJsonFeed = (text: string): boolean =>
 export function readJsonFeed(text: string): Feed {
   if (nestsDeeperThan(MAX_DEPTH, text)) throw new Error(TOO_DEEP);
   const errors: ParseError[] = [];
-  // A space keeps the offsets.
+  // A byte order mark is replaced with a space, which keeps the offsets.
   const root = parseTree(text.replace(/^\ufeff/, ' '), errors, { disallowComments: true }) as Node;
   if (errors[0]) {
     const line = text.slice(0, errors[0].offset).split('\n').length;

@@ -44,12 +44,12 @@ function parse(text: string) {
   try {
     return parseXml(text, { ...OPTIONS, resolveUndefinedEntity });
   } catch (error) {
-    // Its further lines quote the text.
+    // Keeps only the first line of the parser's message, because the others quote the feed.
     throw error instanceof XmlError ? new Error(`it is not well-formed XML: ${error.message.split('\n')[0]}`) : error;
   }
 }
 
-/** The prefix of a namespace is the feed's own choice, so it is ignored. */
+/** The child elements with one of these names. The prefix of a namespace is the feed's own choice, so it is ignored. */
 const childrenOf = ({ children }: XmlElement, ...names: string[]): XmlElement[] =>
   children.filter((node): node is XmlElement => node instanceof XmlElement && names.includes(localName(node)));
 

@@ -57,7 +57,7 @@ export interface Block {
   anchor: Element;
 }
 
-/** In the order of the page. */
+/** The figures of a page, in document order. */
 export function findFigures(document: Document): Found[] {
   const blocks = new Set(codeBlocks(document).filter(isMarked));
   return all(document, `${TAG},${PRE}`).flatMap((node) => {
@@ -76,7 +76,10 @@ export const codeBlocks = (document: Document): Element[] =>
       (closest(pre, '[contenteditable]')?.attribs.contenteditable ?? 'false') === 'false',
   );
 
-/** The attribute can be on the figure or around it. Generators put a block's attributes on its `pre` or its `code`. */
+/**
+ * Whether `data-no-bake` applies. The attribute can be on the figure or around it. Generators put a block's attributes on its `pre` or
+ * its `code`.
+ */
 export const isOptedOut = (node: Element): boolean =>
   Boolean(closest(node, `[${OPT_OUT}]`) ?? first(node, `[${OPT_OUT}]`));
 
@@ -107,7 +110,7 @@ export function boxOf(pre: Element): { node: Element; block: Block } {
 function blockOf(pre: Element): Found {
   const script = textOfBlock(pre);
   const { node, block } = boxOf(pre);
-  // Links to the block then lead to the figure.
+  // The figure takes the block's id, so that links to the block lead to the figure.
   const around = lineage(pre);
   const id = around.slice(0, Math.max(around.indexOf(node), 0) + 1).findLast(({ attribs }) => attribs.id)?.attribs.id;
   const attributes = { ...(id && { id }), show: 'ring logs caption', ...optionsIn(script.text), source: script.text };
@@ -139,7 +142,10 @@ const textIn = (node: AnyNode): string =>
     .map(({ data }) => data)
     .join('');
 
-/** Lines are counted from the end, because the parser drops a first newline. One that is written as `&#10;` ends no line of the page. */
+/**
+ * Maps a text's lines to those of the page. Lines are counted from the end, because the parser drops a first newline. One that is
+ * written as `&#10;` ends no line of the page.
+ */
 const located = (text: string, location: Token.Location | undefined): Located => ({
   text,
   pageLine(index) {

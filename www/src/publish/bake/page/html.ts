@@ -10,7 +10,7 @@ export { escaped, startTag } from './tags.js';
 /** Finds each `pre` in HTML that has not been parsed. The group is the name of its tag. */
 export const PRE_ELEMENTS = /<((?:marp-)?pre)\b.*?<\/(?:marp-)?pre>/gis;
 
-/** Selectors recurse, and the parser's time grows with the square of the depth. */
+/** The deepest nesting that is parsed. Selectors recurse, and the parser's time grows with the square of the depth. */
 const MAX_DEPTH = 1_000;
 /** The further levels that a poster may have, so that baking never takes a page past the limit. */
 const POSTER_DEPTH = 100;

@@ -24,7 +24,7 @@ const MARK =
   /(<raft-playground|(language|lang|highlight)-raft|(class|lang|language)\s*=\s*("([^"]*\s)?|'([^']*\s)?)?raft)(?![\w-])/i;
 const IMPORT_MAP = 'script[type~=importmap i]';
 
-/** It takes the place of a block, or of the start tag of an element. `html` follows the new start tag. */
+/** An edit that puts a figure in place of a block, or of the start tag of an element. `html` follows the new start tag. */
 export interface BakedFigure extends Edit {
   attributes: Attributes;
   /** Gzipped, with the path that it has if it becomes a file in the folder of the figures. */
@@ -39,7 +39,7 @@ export interface PagePlan {
   baked: BakedFigure[];
   /** For the site's feeds. */
   blocks: PageBlock[];
-  /** They remove blocks, branches that no figure plays, and what an earlier run has added. */
+  /** Edits that remove blocks, branches that no figure plays, and what an earlier run has added. */
   removals: Edit[];
   /** What the baked page must still have. */
   content: Content[];
@@ -47,7 +47,7 @@ export interface PagePlan {
   places: { head: number; script: number };
   /** The start of the first styles for figures that the author has put in the body. */
   ownStylesAt: number | undefined;
-  /** Also one that an inline script may add. Firefox rejects a map once any module has begun to load. */
+  /** The page has an import map, or an inline script that may add one. Firefox rejects a map once any module has begun to load. */
   hasImportMap: boolean;
   /** The page has a script tag of its own, for the folder of the figures or for another copy of the package. */
   script: 'folder' | 'other' | undefined;
@@ -56,7 +56,10 @@ export interface PagePlan {
   notes: Note[];
 }
 
-/** Undefined: nothing in the page resembles a figure, or it is a figure downloaded from the Embed page. `path` is relative to the site's root. */
+/**
+ * Plans the edits of a page. Returns undefined if nothing in the page resembles a figure, or it is a figure downloaded from the Embed
+ * page. `path` is relative to the site's root.
+ */
 export async function planPage(path: string, bytes: Uint8Array, site: Site): Promise<PagePlan | undefined> {
   const source = readPage(bytes);
   const limit = exceededPageLimit(source);
@@ -109,7 +112,8 @@ export async function planPage(path: string, bytes: Uint8Array, site: Site): Pro
       plan.notes.push(noteOf('error', found, error instanceof Error ? error.message : String(error)));
     }
   }
-  // A block's figure may follow what is left of its box. A second run finds it there, and must choose the same place.
+  // Puts the script directly before the first figure, which may follow what is left of its block's box. A second run finds the figure
+  // there, and must choose the same place.
   if (plan.baked[0] && outcomes.get(figures[0] as Found)?.baked) plan.places.script = plan.baked[0].start;
   if (!plan.script && plan.baked.length + plan.leftAlone > 0) moveScriptAfterImportMaps(plan, document);
   plan.blocks = pageBlocks(document, outcomes);
@@ -221,7 +225,7 @@ function ownScript(document: Document, addresses: Addresses, { folder }: Site): 
     .map(({ attribs }) => attribs.src ?? '')
     .filter((url) => /(^|\/)raft-playground\.js($|[?#])/.test(url));
   if (urls.some((url) => addresses.isOtherScript(url))) return 'other';
-  // An absolute address works under one base path only. A second tag for the same file costs nothing.
+  // Only a relative address counts, because an absolute one works under one base path only. A second tag for the same file costs nothing.
   const isRelative = (url: string) =>
     !url.startsWith('/') && addresses.pathsOf(url)[0] === `${folder}/raft-playground.js`;
   return urls.some(isRelative) ? 'folder' : undefined;
@@ -233,7 +237,7 @@ function ownStyles(document: Document, addresses: Addresses): Element | undefine
   );
 }
 
-/** Minifiers leave out the tags of `head` and `html`. */
+/** The offset at which the head ends, even if a minifier has left out the tags of `head` and `html`. */
 function endOfHead(document: Document): number {
   const head = first(document, 'head');
   const last = head?.children.filter(isTag).findLast((child) => !(ADDED in child.attribs));

@@ -134,7 +134,7 @@ const drawText = ({ lines, x, y, size }: CellText, fill = LIGHT.ink): Mark[] =>
 function drawStruck(text: CellText, isAlarming: boolean, isTag = false): Mark[] {
   const { lines, x, y, size } = text;
   const ink = isAlarming ? LIGHT.danger : LIGHT.muted;
-  // The measure is for a wide font.
+  // The widths are scaled down, because `measure` assumes a wide font.
   const [before = 0, sign = 0, after = 0] = struckParts(lines[0] ?? '').map((part) => 0.93 * measure(part, size));
   const half = (before + sign + after) / 2;
   const line = (from: number, length: number) => (length > 0 ? `M${n(from)} ${n(y + 0.5)}h${n(length)}` : '');
