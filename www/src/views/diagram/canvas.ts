@@ -79,7 +79,7 @@ export class DiagramCanvas {
   readonly #handlers: CanvasHandlers;
   readonly #resize: ResizeObserver;
   readonly #print = matchMedia('print');
-  /** A printed page has light colours, and does not wait for a frame. */
+  /** Redraws at once for printing, which uses light colours and does not wait for a frame. */
   readonly #onPrint = () => this.draw();
   readonly #strip = new Overview();
   readonly #open = new Set<number>();
@@ -273,7 +273,7 @@ export class DiagramCanvas {
   figure(): { scene: Scene; palette: Palette; font: string; fromMs: number; toMs: number } | null {
     const { picture, axis } = this;
     if (!picture || !axis) return null;
-    // A poster shows what its figure shows.
+    // In a figure, the image keeps the view's own size, so that a poster shows what its figure shows.
     const isInFigure = this.#root.closest('.view') !== null;
     const [width, height] = isInFigure ? [this.#root.clientWidth, this.#root.clientHeight] : [FIGURE_WIDTH, undefined];
     const geometry = new Geometry(picture.history, axis, this.#view, width, height, isInFigure, this.#gutter(width));
@@ -361,7 +361,7 @@ export class DiagramCanvas {
     this.#moved();
   }
 
-  /** The axis changes when something has happened, time has passed, or a fold was opened. */
+  /** Rebuilds the axis if there are new events, time has passed, or the folds have changed. */
   #rebuild(): void {
     const { history, timeMs } = this.#state;
     this.#isRefolded = false;
@@ -414,7 +414,7 @@ export class DiagramCanvas {
 
   #onClick(x: number, y: number): void {
     const { picture, axis } = this;
-    // The gutter has no time.
+    // Ignores a click in the gutter, which corresponds to no time.
     if (!picture || !axis || x < this.#gutter()) return;
     const fold = foldAtPoint(picture, axis, x, y);
     const at = fold && !fold.open ? -1 : eventAt(picture, x, y);

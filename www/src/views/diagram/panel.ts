@@ -1,3 +1,5 @@
+// The panel of the space-time diagram, and the functions that mount it in each layout.
+
 import { isSpare } from '../../analysis/index.js';
 import * as is from '../../engine/arguments.js';
 import { atHead, type Run, type RunState } from '../../engine/run.js';
@@ -27,7 +29,7 @@ export const mount: RunMount = (context) => context.store.panels.attach('diagram
 /** Beside the cluster view: only the lanes, which follow the run. */
 export const mountInSandbox: RunMount = (context) => new DiagramPanel(context, false);
 
-/** For a recorded figure, which has none of the application's words. */
+/** Mounts the diagram in a recorded figure. It loads the diagram's strings first, because such a figure has none of the application's. */
 export async function mountInFigure(context: PanelContext<CoreStrings>): Promise<RunPanel> {
   const { t } = context;
   const { diagram } = await (languageIn(t.tag) === 'zh'

@@ -23,8 +23,8 @@ export function historyAfter(run: Run, { step, timeMs, events }: GivenLogs): His
 }
 
 /**
- * From the previous caption to the one that `position` is at or leads to. If only heartbeats lie between them, it begins at an
- * earlier caption. `widthPx` is the width without the gutter.
+ * The viewport from the previous caption to the one that `position` is at or leads to. If only heartbeats lie between them, it begins
+ * at an earlier caption. `widthPx` is the width without the gutter.
  */
 export function captionViewport(
   story: Story,

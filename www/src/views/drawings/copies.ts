@@ -1,4 +1,4 @@
-// The copies of an entry against the number that a commit needs (§5.3, §5.4.2, §6).
+// The drawing that compares the copies of an entry with the number that a commit needs (§5.3, §5.4.2, §6).
 
 import { html, nothing } from 'lit';
 import { lastReset } from '../../analysis/cluster/disks.js';
@@ -29,7 +29,7 @@ import { termAt } from './term-at.js';
 export interface Count {
   of: 'all' | 'old' | 'new';
   stored: number[];
-  /** It is in their memory, but not yet on their disks. */
+  /** The voters that have the entry in memory, but not yet on disk. */
   unsynced: number[];
   missing: number[];
   needed: number;
@@ -125,7 +125,7 @@ export function copiesFacts(run: Run, at: Pointer): CopiesFacts | null {
     if (isOff('majority') && counts.some(isMinority)) return 'minority';
     const isEarlier = leads !== null && (termAt(run, owner.id, owner.commitIndex) ?? leads) < leads;
     const isLacked = counts.some(({ missing }) => missing.length > 0);
-    // A new leader may have learned of the commit from its predecessor.
+    // Checks the violations to see whether a leader made the commit itself: a new one may have learned of it from its predecessor.
     const hasCommitted = () => run.violations().some(({ invariant }) => invariant === 'I7');
     return isEarlier && isLacked && hasCommitted() ? 'earlierTerm' : 'unknown';
   };

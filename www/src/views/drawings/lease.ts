@@ -1,3 +1,5 @@
+// The drawing that compares a leader's lease with the time for which its followers refuse to vote.
+
 import { html } from 'lit';
 import { leaseLeftMs } from '../../analysis/clients/read-service.js';
 import { appearance, type FrameServer, leaderOf } from '../../analysis/index.js';
@@ -39,7 +41,7 @@ export function leaseFacts(run: Run, at: Partial<Pointer>): LeaseFacts | null {
   const onClockOf = (owner: FrameServer, ms: number) => (ms * owner.clockRatePermille) / 1_000;
   const clamped = (ms: number) => Math.ceil(Math.min(promiseMs, Math.max(0, ms)));
   const isSticky = !run.rules().some(({ name, on }) => name === 'voteStickiness' && !on);
-  // A follower restarts its election timer with every message from its leader.
+  // What is left of a promise follows from the election timer, which a follower restarts with every message from its leader.
   const promiseOf = (other: FrameServer) =>
     isSticky && other.leader === id && appearance(other) === 'follower'
       ? clamped(promiseMs - onClockOf(other, other.timerTotalMs - other.timerRemainingMs))

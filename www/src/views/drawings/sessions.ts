@@ -1,3 +1,5 @@
+// The drawing of a server's session table, and of what the server did with a command and its duplicate.
+
 import { html, nothing } from 'lit';
 import { commandFates, type Fate } from '../../analysis/clients/command-fates.js';
 import { type Appearance, appearance, leaderOf, type ServerDetails } from '../../analysis/index.js';
@@ -84,7 +86,7 @@ export const drawing: DrawingKind<SessionFacts> = {
   facts: sessionFacts,
   styles,
 
-  /** Only a duplicate is worth the room. */
+  /** Offers the drawing only for a duplicate command, since no other is worth the room. */
   pointer(run, focus) {
     if (!can(run, 'raft') || (focus.kind !== 'server' && focus.kind !== 'entry')) return null;
     const at = focus.kind === 'server' ? { server: focus.id } : { server: focus.server, index: focus.index };

@@ -26,7 +26,7 @@ import type { Span } from './window.js';
 export const DENSITY: Density = { label: 2, font: 11, padding: 4, stepPx: 0 };
 /** With more rows than this, a bar has one line. */
 const MAX_TALL_ROWS = 4;
-/** Below each bar, with room for the number of its dot. */
+/** The gap below each bar, with room for the number of its dot. */
 const ROW_GAP_PX = 11;
 /** Rows this far beyond the visible part are drawn, so that a quick scroll shows no gap. */
 const OVERSCAN_PX = 80;
@@ -53,7 +53,7 @@ export interface Scene extends Surroundings {
   endTimeMs: number;
   /** The part of the clients that is scrolled into view. */
   scroll: { top: number; height: number };
-  /** It is never merged into a clump, and neither are those that are `unplaced`. */
+  /** The selected operation. It is never merged into a clump, and neither are those that are `unplaced`. */
   active: number | null;
   unplaced: ReadonlySet<number>;
   points: Points;
@@ -149,7 +149,10 @@ function faultsInView(faults: readonly Fault[], { axis }: Layout): Fault[] {
   });
 }
 
-/** Leaderships share rows, because a long run has more leaders than the chart has room for. */
+/**
+ * Assigns each leadership to the first free row. Leaderships share rows, because a long run has more leaders than the chart has room
+ * for.
+ */
 function leaderRows({ leaderships, span }: Scene, { axis }: Layout, top: number) {
   if (!leaderships) return [];
   const rows: Leadership[][] = Array.from({ length: MIN_LEADER_ROWS }, () => []);

@@ -1,3 +1,5 @@
+// Runs consistency checks of a history in the worker: on request, at each pause of a lesson, or once for a whole story.
+
 import { rememberCheck } from '../../analysis/clients/history-check.js';
 import type { HistoryReport } from '../../analysis/index.js';
 import type { RunWith } from '../../engine/run.js';
@@ -113,7 +115,7 @@ export class StoryCheck {
         rememberCheck(run, result);
         this.#onChange();
       })
-      // The drawing is complete without dots.
+      // A failed check is ignored, because the drawing is complete without dots.
       .catch(() => {});
   }
 

@@ -16,7 +16,7 @@ const KINDS = [...LEADERSHIP_EVENTS, 'resent', 'acted'] as const;
 /** The most events that the engine returns in one call. */
 const MAX_EVENTS = 1_000_000;
 
-/** The run must stay on one branch. Each call reads only the new events. */
+/** Collects a run's leaderships and retries. The run must stay on one branch. Each call reads only the new events. */
 export class ClusterFeed {
   readonly leaderships: Leadership[] = [];
   /** By client: when it sent a request again. A retry that the user asked for does not name its operation. */
@@ -29,7 +29,7 @@ export class ClusterFeed {
     for (const event of events.toReversed()) this.#add(event);
   }
 
-  /** Without a `run`, as for a file, no read is called stale. */
+  /** Adds the attempts and the staleness to an operation. Without a `run`, as for a file, no read is called stale. */
   operationOf(view: OperationView, operations: readonly OperationView[], run?: RunState): Operation {
     const { id, client, calledMs, returnedMs, outcome, server, mode } = view;
     const from = { step: 0, timeMs: calledMs };
@@ -45,7 +45,7 @@ export class ClusterFeed {
         one.from.timeMs <= (returnedMs ?? Infinity) &&
         (one.to?.timeMs ?? Infinity) >= calledMs,
     );
-    // No event tells whether a lease or ReadIndex served a read.
+    // Only local and session reads get a service, because no event tells whether a lease or ReadIndex served another read.
     const service = mode === 'local' || mode === 'session' ? mode : null;
     Object.assign(attempts.at(-1) as object, { server, outcome, service, term: leadership?.term ?? null });
     return { view, from, to, attempts, stale: run ? stalenessOf(view, operations, run) : null };

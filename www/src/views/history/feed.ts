@@ -37,7 +37,7 @@ export class HistoryFeed {
 
   #fetch(run: RunState): void {
     const known = this.#operations;
-    // A client may retry its last write, however old that is.
+    // Fetches the pending operations again, and each client's last write unless it succeeded: a client may retry that, however old it is.
     const open = new Set([...this.#pending, ...[...this.#lastWrites.values()].map(({ id }) => id)]);
     const updated = [...open].flatMap((id) => run.history({ since: id, limit: 1 }));
     const changed = updated.filter((op) => !isSame(known[op.id], op));

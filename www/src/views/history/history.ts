@@ -144,7 +144,7 @@ export class HistoryView extends WideView {
     const { check, operations, imported } = state;
     const report = this.#report;
     const isEmpty = this.#lanes.length === 0;
-    // One button for both, so that the focus stays where it is.
+    // One button starts and cancels the check, so that the focus stays where it is.
     const isChecking = check.status === 'checking';
     render(
       html`
@@ -209,7 +209,7 @@ export class HistoryView extends WideView {
     `;
   }
 
-  /** The pointer moves far more often than the marks change. */
+  /** The chart for a state. It is cached, because the pointer moves far more often than the marks change. */
   #chartFor(state: HistoryState): Chart {
     const top = this.root.querySelector('.lanes')?.scrollTop ?? 0;
     const frame = this.#frame(state);

@@ -86,6 +86,6 @@ export function initialOption(typed: string): HistoryOptions {
   if (text === 'nil' || text === 'null') return { initial: null };
   if (text === 'true' || text === 'false') return { initial: text === 'true' };
   if (/^-?\d+$/.test(text)) return { initial: Number(text) };
-  // The reader takes a keyword for the string of its name.
+  // Strips quotes, or the colon of a keyword, which the file's parser reads as the string of its name.
   return { initial: /^"(.*)"$/.exec(text)?.[1] ?? text.replace(/^:/, '') };
 }

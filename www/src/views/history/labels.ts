@@ -1,7 +1,9 @@
+// The texts of an operation in the history view: its short form, its full form and its outcome.
+
 import type { OperationView } from '../../analysis/index.js';
 import type { PanelStrings } from '../../i18n/index.js';
 
-/** A value that a key does not have. */
+/** The sign for a key that has no value. */
 export const UNSET = '∅';
 
 /** The short form of an operation and its result. It is the same in every language. */

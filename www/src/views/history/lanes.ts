@@ -1,3 +1,5 @@
+// Arranges the operations of a history in one lane per client, and merges those that are too narrow to draw into clumps.
+
 import { bisector, sort } from 'd3-array';
 import type { OperationView } from '../../analysis/index.js';
 import type { Span } from './window.js';
@@ -28,7 +30,7 @@ export interface Lane {
   all: Placed[];
 }
 
-/** Rows of one client; what overlaps even more shares the last one. */
+/** The most rows of one client. Further overlapping operations share the last row. */
 const MAX_ROWS = 6;
 
 /**
@@ -104,7 +106,7 @@ const GAP = 1;
 
 /** What to draw of one row within a stretch of time that is `width` pixels wide. Those in `whole` are never merged. */
 export function draw(row: readonly Placed[], span: Span, width: number, whole: ReadonlySet<number>): (Bar | Clump)[] {
-  // No scale of d3: it may be asked a hundred thousand times.
+  // A plain function is used instead of a d3 scale, because it may be called a hundred thousand times.
   const x = (timeMs: number) => ((timeMs - span.fromMs) / (span.toMs - span.fromMs)) * width;
   const first = Math.max(0, byEnd.left(row, span.fromMs) - 1);
   const barMs = (MIN_WIDTH / width) * (span.toMs - span.fromMs);

@@ -139,7 +139,7 @@ class HistoryPanel implements RunPanel, Resumable {
     const { root, t } = this.#context;
     const imported = this.#shown?.imported ?? new ImportedHistory(file.history);
     if (file !== this.#shown?.file) {
-      // The last result was for other options.
+      // Discards the last result, which was for other options, and checks again.
       this.#fileCheck.clear();
       this.#checkFile(file, imported);
     }

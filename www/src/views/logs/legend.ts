@@ -19,13 +19,13 @@ export function legendOf(grid: Grid, look: LogsLook, isDetailed: boolean): Templ
     (isDetailed ? [...keysOf(cells).filter((key) => RARE_KEYS.includes(key)), ...KEYS] : keysIn(grid, look)).map(
       (key) => keyItem(key, t, sampleTerm(key, cells)),
     ),
-    // It comes last, because a line that is full leaves out its last keys.
+    // The key for the term comes last, because a line that is full leaves out its last keys.
     look.hasKeys ? termKey(grid) : nothing,
   ];
   return html`<p class="quiet log-legend">${items}</p>`;
 }
 
-/** Lets the short key to the term pass those that the line has no room for. */
+/** Hides the keys that do not fit on the legend's line, so that the short key for the term after them can move up. */
 export function fitLegend(root: Element): void {
   const keys = [...root.querySelectorAll<HTMLElement>('.log-legend > :not([data-key="term"])')];
   for (const key of keys) key.classList.remove('left-out');

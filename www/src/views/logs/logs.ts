@@ -27,7 +27,7 @@ export interface LogsLook {
   hasKeys: boolean;
   /** What the servers are called, from server 1 on. */
   names: readonly string[];
-  /** They stand above the logs. */
+  /** The lines of client requests, which stand above the logs. */
   requests: readonly TemplateResult[];
 }
 
@@ -88,7 +88,7 @@ export class LogsView extends View {
   #drawing: LogsContent | undefined;
   #remark = '';
 
-  /** `onMove` asks for `show`, since another part is to be seen. */
+  /** `onMove` must call `show`. It is called when another part of the logs has to be drawn. */
   constructor(host: ViewHost, onMove: () => void) {
     super(host);
     this.#onMove = onMove;
@@ -156,7 +156,7 @@ export class LogsView extends View {
     window.columnPx = this.#drawing.columnPx;
     const reached = this.cursor.keepFocus(() => this.#draw());
     if (look.hasKeys) fitLegend(root);
-    // Along the indexes everything is in view; across them it may not be.
+    // Scrolls the focused row into view. The window already has its column, but the rows may overflow.
     reached?.closest('tr')?.scrollIntoView({ block: 'nearest' });
     window.placeScrollbar(root.querySelector('.log-scroller') as Element);
     return true;
@@ -282,13 +282,13 @@ export class LogsView extends View {
     const { window, cursor } = this;
     if (!window.readScrollbar(currentTarget as Element)) return;
     cursor.hover = null;
-    // The focus goes along: its cell would show another entry.
+    // Moves the focus into the new window, or its cell would show another entry.
     cursor.focus &&= { ...cursor.focus, index: clampTo(window.span, cursor.focus.index) };
     this.#onMove();
   };
 }
 
-/** With Ctrl the wheel zooms the page, and sideways the browser scrolls by itself. */
+/** Scrolls the logs sideways for a vertical wheel. With Ctrl the wheel zooms the page, and a horizontal one scrolls by itself. */
 function onWheel({ ctrlKey, deltaX, deltaY, currentTarget }: WheelEvent): void {
   if (!ctrlKey && Math.abs(deltaY) > Math.abs(deltaX)) (currentTarget as Element).scrollLeft += deltaY;
 }

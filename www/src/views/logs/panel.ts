@@ -69,12 +69,13 @@ class LogsPanel implements RunPanel {
       this.#view.reset();
     }
     this.#chosen = surface.hasInspector && selection?.kind === 'server' ? selection.id : null;
-    // Messages alone change nothing here.
+    // Redraws only if the logs or their look have changed, and not for messages alone.
     if (this.#key(run) !== this.#shown) this.#show(run);
   };
 
   readonly figure = (): Element | null => {
-    // A picture has all struck-out entries, and no overview, which could not be opened. The next update restores it.
+    // Switches to the fitted layout for the picture: it has all struck-out entries and no overview. The next update restores the even
+    // layout.
     if (this.#run && this.#evenLayout) {
       this.#show(this.#run, false);
       this.#shown = '';
@@ -88,7 +89,10 @@ class LogsPanel implements RunPanel {
     this.#view.dispose();
   };
 
-  /** Captions and highlights speak of whole logs, such as those of Figure 7, for which even columns have no room. */
+  /**
+   * The even layout, unless there is a story or a highlighted entry. Those refer to whole logs, such as those of Figure 7, for which
+   * even columns have no room.
+   */
   get #evenLayout(): EvenLogs | undefined {
     const { story, state } = this.#context.store;
     return story || targetsOf(state.highlight, 'entries').length > 0 ? undefined : this.#even;

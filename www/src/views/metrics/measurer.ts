@@ -45,7 +45,7 @@ export class Measurer implements Resumable {
     const { branch, step, headStep, timeMs, endTimeMs } = cluster.frame().header;
     if (cluster !== this.#cluster) this.#reset(cluster);
     const pin = this.#pins.find(({ id }) => id === this.#overlay);
-    // Two runs are only comparable with the same window.
+    // By default, the run takes the window of the chosen pin, because two runs are only comparable with the same window.
     const windowMs = this.#windowMs || pin?.report.windowMs || fitting(endTimeMs);
     const start = performance.now();
     const mayWait = playing && start < this.#notBefore;

@@ -96,7 +96,7 @@ export class MetricsView extends WideView {
     const words = stringsOf(this.t);
     const { report } = state;
     if (state.only) {
-      // Before the width is known, the charts would be painted in the wrong places.
+      // Draws nothing until the width is known, or the charts would be painted in the wrong places.
       if (this.width > 0) this.#renderCompact(state, state.only);
       return;
     }

@@ -1,3 +1,5 @@
+// The panel of the metrics: connects the measurer with the view, and handles the commands for pins, overlays and the window.
+
 import * as is from '../../engine/arguments.js';
 import type { BranchView, Cluster } from '../../engine.js';
 import { targetsOf } from '../../scenario/presentation/highlight.js';
@@ -32,7 +34,7 @@ export const mount: Mount = (context) => {
       metricsWindow: (windowMs) => metrics.measurer.window(windowMs),
       pin: (_, cluster) => store.say(metrics.pin(t.words(cluster.experiment.title)) ?? ''),
     },
-    // A poster shows what its figure shows.
+    // A full view exports all plots. Otherwise the image is the view as it is shown, so that a poster matches its figure.
     figure: () => (hasFullViews ? metrics.figure() : context.root.querySelector('svg') && context.root),
     dispose: () => metrics.dispose(),
   };

@@ -48,7 +48,7 @@ export function mount(context: PanelContext<Strings>, labelsOf?: (run: Run) => D
     clearLosses,
     emphasisOf: emphasize(t),
   };
-  // A recorded run, such as that of a Go test, keeps its walls.
+  // A run that takes no actions, such as that of a Go test, shows a partition as walls and not as islands.
   const layOut = (plan: LayoutPlan) => {
     const flattens = plan.groups.flat().length <= MAX_FLAT && can(store.run, 'raft');
     const seats = freePlay.applies() ? seatBySide(plan.groups) : undefined;
@@ -90,7 +90,7 @@ export function mount(context: PanelContext<Strings>, labelsOf?: (run: Run) => D
     });
   const contentOf = actor?.menuOf ?? engineMenu;
 
-  /** It listens on the window, because the legend stays open when the focus leaves it. */
+  /** Closes the legend on Escape. It listens on the window, because the legend stays open when the focus leaves it. */
   function closeLegend(event: KeyboardEvent): void {
     if (isComposing(event) || event.key !== 'Escape' || event.defaultPrevented) return;
     const isDialog = (node: EventTarget) => node instanceof Element && node.matches('dialog, [role="dialog"]');

@@ -55,7 +55,7 @@ export function mountRing(
     // Once the reader has made a move, show only the latest requests, because the earlier responses would pile up.
     const sinceMs = (store.moves?.count && data.clients[0]?.operation.calledMs) || 0;
     const freePlay = hooks.freePlay?.applies() ? hooks.freePlay : undefined;
-    // A caption may speak of an answer.
+    // Old answers stay while a client is highlighted or a caption is shown, which may refer to them.
     const keepsAnswers = named.length > 0 || store.playback?.caption;
     const isShown = (client: ClientFact) =>
       client.operation.calledMs >= sinceMs &&
@@ -86,7 +86,7 @@ export function mountRing(
     const members = frame.servers.map(({ member, voters }) => `${member} ${voters}`).join();
     if (!facts || isNew || !playing || highlight !== facts.highlight || members !== lastMembers) facts = readFacts(run);
     lastMembers = members;
-    // A reader's first move continues in another run.
+    // Servers jump to their places in a new run, except in a playable figure, where a reader's first move continues in another run.
     const jumps = still || isExport || (isNew && !(style.alwaysGlides && store.moves));
     const { story } = store;
     const atRest = thinsMessages && !store.isInMotion && !labelsOf ? messagesAtRest(run, story, highlight) : null;

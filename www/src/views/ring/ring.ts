@@ -170,7 +170,7 @@ export class RingView extends View<CoreStrings> {
     this.root.classList.toggle('has-key', scene.key.length > 0);
     this.#draw(state, scene);
     this.#traffic.update(scene.flights, scene.placement, state, this.t);
-    // So many messages come and go that a screen reader would drop other news.
+    // Hides the messages from screen readers during playback, because so many come and go that other announcements would be dropped.
     this.#traffic.element.ariaHidden = state.playing && !focused ? 'true' : null;
     // When the focused message arrives, the focus goes to a server.
     const isGone = focused !== null && !focused.isConnected;
@@ -288,7 +288,7 @@ export class RingView extends View<CoreStrings> {
     return scene;
   }
 
-  /** Returns the box that the table covers. */
+  /** Draws the table of voters, and returns the box that it covers. */
   #drawVoters({ voters: { draw } }: RingState, geometry: Geometry, measure: Measure): Box[] {
     const isRound = this.#hooks.round !== undefined;
     const table = draw && placeVoterTable(geometry, this.#hasFooter, (width) => draw(width, measure), isRound);
@@ -383,7 +383,7 @@ export class RingView extends View<CoreStrings> {
       hasPointer && this.#pressed?.isConnected ? this.#pressed : (event.target as Element).closest<SVGElement>(MARKS);
     if (!mark || (event.type === 'contextmenu' && !this.#state?.interactive)) return;
     event.preventDefault();
-    // Where a tap crashes a server, the second click of a double click would restart it.
+    // Where a tap crashes a server, ignores the second click of a double click, which would restart it.
     if (mark.dataset.server && this.#hooks.onServer && isRepeatedClick(event)) return;
     this.#activate(mark, hasPointer ? new DOMRect(event.clientX, event.clientY) : null);
   };

@@ -60,7 +60,7 @@ export interface SceneState extends RingData, FlightsState, LinksState {
   isFreePlay?: boolean;
   /** A caption is shown, which may speak of a removed server's details. */
   hasCaption?: boolean;
-  /** That of the run, for the room that its notes need. */
+  /** The run's display settings, which say how much room its notes need. */
   display?: Display;
   /** True while a lesson asks a question, whose answer "Old leader" could give away. */
   isAsking?: boolean;
@@ -230,7 +230,7 @@ export function buildScene(state: SceneState, surroundings: Surroundings, before
   return { ...scene, placement, fixed, annotations, pinned };
 }
 
-/** The servers of a crowd have no labels, so the note has what a highlight asks for. */
+/** One note with the details and the state that a highlight asks for, because the servers of a crowd have no labels. */
 function crowdNote(servers: readonly ServerLabels[], context: LabelContext): (Label & { content: string })[] {
   const { t } = context;
   const details = servers.flatMap(({ server, notes }) => {

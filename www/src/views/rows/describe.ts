@@ -12,7 +12,7 @@ import { summaryOf } from './facts/summary.js';
 import type { StepLayout } from './layout/step.js';
 import { listOf, wordsOf } from './strings.js';
 
-/** The arrow keys reach the entries before these. */
+/** A description lists only this many of the latest entries. The arrow keys reach the earlier ones. */
 const MAX_ENTRIES = 12;
 
 /** A server with its role, its term, its notes and its latest entries. */

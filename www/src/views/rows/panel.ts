@@ -33,7 +33,7 @@ class RowsPanel {
   readonly #context: PanelContext<CoreStrings>;
   readonly #resize = new ResizeObserver(() => this.#remeasure());
   #size: RowsSize | undefined;
-  /** That of the author's story, which a reader's moves keep. */
+  /** The survey of the author's story, which a reader's moves keep. */
   #survey: Sample[] = [];
   /** What is drawn, and all that it depends on. */
   #shown: { inputs: Record<string, unknown>; step: PaintedStep } | undefined;
@@ -206,7 +206,7 @@ class RowsPanel {
   readonly #onClick = (event: MouseEvent): void => {
     if (this.#tap(event)) return;
     const place = this.#placeOf(event);
-    // In a figure without controls, any other click toggles playback.
+    // Keeps a click on an entry from the figure, where a click toggles playback if it has no controls.
     if (place) event.stopPropagation();
     this.#open(isSame(place, this.#opened) ? undefined : place);
   };

@@ -1,7 +1,7 @@
 // The view `rows` as marks, which the page, posters, pictures and films all draw. They are made in four stages:
 //
 // 1. facts/ reads what the story and the current step contain.
-// 2. layout/density.ts chooses how tightly that is set.
+// 2. layout/density.ts chooses the font and the spacing.
 // 3. The rest of layout/ gives each part its rectangle, once for the story (`Plan`) and then for the step (`StepLayout`).
 // 4. paint/ turns the rectangles into marks.
 //
@@ -31,7 +31,7 @@ export interface RowsDrawing {
   servers: { id: number; x: number; y: number }[];
 }
 
-/** What is unchanged while the run plays within its current step. */
+/** Paints the parts that do not change while the run plays within its current step. */
 export const paintRowsStep = (scene: RowsScene, size: Omit<RowsSize, 'measure'>): PaintedStep =>
   paintStep(layOutStep(scene, { ...size, measure }));
 

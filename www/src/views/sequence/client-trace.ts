@@ -30,7 +30,7 @@ interface Response extends About {
   isAllowed?: boolean | undefined;
 }
 
-/** The messages already show that a read waits for a majority or for its leader. */
+/** A read that waits for an entry or a first commit. A wait for a majority or a leader needs no item, because the messages show it. */
 interface Wait extends About {
   kind: 'wait';
   wait: Extract<ReadWait, { type: 'entry' | 'firstCommit' }>;
@@ -77,7 +77,7 @@ export class ClientTrace {
       if (outcome === null) this.#attempts.set(id, { server, hasArrived: true, isRetry: false });
   }
 
-  /** It must get every step, in order. */
+  /** Reads the clients' items of one step. Call it for every step, in order. */
   read(step: Step): ClientStep {
     const { state } = step;
     const found: ClientStep = { requests: [], responses: [], asked: [] };
@@ -148,7 +148,10 @@ const operationsOf = (ids: Iterable<number>, state: RunState): OperationView[] =
 const eventsOf = ({ id }: OperationView, events: EventView[]): EventView[] =>
   events.filter(({ data }) => data && 'operation' in data && data.operation === id);
 
-/** An operation that its server refuses at once does not name that server, but the action does. */
+/**
+ * The server that an operation was first sent to. An operation that its server refuses at once does not name that server, but the
+ * action does.
+ */
 function firstServerOf(operation: OperationView, events: EventView[]): number | null {
   const call = eventsOf(operation, events).find(({ kind }) => kind === 'called');
   return operation.server ?? events.find(({ id, kind }) => kind === 'acted' && id === call?.cause)?.server ?? null;

@@ -12,7 +12,7 @@ export interface AppliedDuplicate {
   result?: { key: string; value: string | null } | undefined;
 }
 
-/** Those after the index `since`, up to the server's `lastApplied`. */
+/** The duplicates after the index `since`, up to the server's `lastApplied`. */
 export function appliedDuplicates(state: RunState, server: number, since: number): AppliedDuplicate[] {
   return commandFates(state, server).flatMap(({ index, fate, client, serial }) => {
     if (index <= since || (fate !== 'skipped' && fate !== 'repeated')) return [];

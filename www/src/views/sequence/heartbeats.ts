@@ -8,7 +8,7 @@ import { hasGainedLease, type Message } from './trace.js';
 
 const isHeartbeat = ({ data }: Message): boolean => data.kind === 'AppendEntries' && data.entries === 0;
 
-/** A reply whose request is unknown counts as that of a heartbeat. */
+/** Whether a message is hidden by default. A reply whose request is unknown counts as that of a heartbeat. */
 const isRoutine = (message: Message): boolean =>
   isHeartbeat(message) ||
   isRepeat(message) ||
@@ -38,7 +38,7 @@ export function shownMessages(messages: Message[], pointed: Set<Message>, given:
     shown.add(message);
     if (request) shown.add(request);
   }
-  // One arrow of a broadcast would suggest that the other servers were sent nothing.
+  // Shows a whole round of heartbeats if one of them is shown, or the other servers would seem to have been sent nothing.
   const broadcastOf = ({ data, sent }: Message) => `${data.from} ${sent.step} ${data.index}`;
   const broadcasts = new Set([...shown].filter(isHeartbeat).map(broadcastOf));
   for (const message of messages) if (isHeartbeat(message) && broadcasts.has(broadcastOf(message))) shown.add(message);

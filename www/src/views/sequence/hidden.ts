@@ -54,7 +54,7 @@ const namesServer = (highlight: Highlight): boolean =>
 
 const known = new WeakMap<Story, StoryFacts>();
 
-/** They are those of the whole story, so that a picture of any caption has the figure's columns. */
+/** The facts that choose the columns. They cover the whole story, so that a picture of any caption has the figure's columns. */
 function factsOf(run: Run, story: Story): StoryFacts {
   const facts = known.get(story) ?? readStoryFacts(run, story, false);
   known.set(story, facts);

@@ -199,7 +199,7 @@ class Painter {
     return { height: bottom + row.arrows.length * ARROW_PITCH + 4, marks, label };
   }
 
-  /** One that has not arrived stops short of its receiver, with a cross if it is lost and otherwise with a ring. */
+  /** Draws an arrow. One that has not arrived stops short of its receiver, with a cross if it is lost and otherwise with a ring. */
   #arrow({ from, to, fate }: Arrow, y: number, { isReply, isCopy }: MessageRow, colour: string): Mark[] {
     const [start, goal] = [this.#x(from), this.#x(to)];
     const way = Math.sign(goal - start);
@@ -219,7 +219,7 @@ class Painter {
     ];
   }
 
-  /** Neighbouring columns share one box. Boxes that would touch go below each other. */
+  /** Draws a note. Neighbouring columns share one box. Boxes that would touch go below each other. */
   #note({ text: words, actors, look, isFault }: NoteRow): Content {
     const spans: [number, number][] = [];
     for (const [i, { actor, x }] of this.#columns.entries()) {

@@ -33,7 +33,7 @@ class SequencePanel implements RunPanel {
   /** The view scrolls only when this changes, so the user can look elsewhere during a pause. */
   #followed = '';
   #isPrinting = false;
-  /** No frame is drawn between the event and the print. */
+  /** Redraws at once before and after printing, because no frame is drawn between the event and the print. */
   readonly #onPrint = ({ type }: Event) => {
     this.#isPrinting = type === 'beforeprint';
     const { run } = this.#context.store;

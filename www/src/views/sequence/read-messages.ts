@@ -12,10 +12,13 @@ interface Step {
   confirmed: number;
 }
 
-/** A repeat becomes news if the message that it repeats is lost. */
+/** Whether a message only repeats an earlier one. It no longer counts as a repeat if that one is lost. */
 export const isRepeat = ({ repeats }: Message): boolean => repeats !== undefined && !repeats.isLost;
 
-/** A follower sends ReadIndex again at its second heartbeat without a reply, and the leader may answer both. */
+/**
+ * Marks the messages of reads. A follower sends ReadIndex again at its second heartbeat without a reply, and the leader may answer
+ * both.
+ */
 export class ReadMessages {
   /** By follower and by content: the first ReadIndex and the first reply since its latest read arrived. */
   readonly #firsts = new Map<number, Map<string, Message>>();
@@ -27,7 +30,7 @@ export class ReadMessages {
     for (const message of sent) this.#findFirst(message);
 
     const arrived = ended.filter(({ isLost }) => !isLost);
-    // A repeat that overtakes the first message does its work.
+    // A repeat that arrives before the first message does its work, and so no longer counts as a repeat.
     for (const message of arrived) if (!message.repeats?.ended) message.repeats = undefined;
     const repeatedReplies = sent.filter((one) => one.data.kind === 'ReadIndexReply' && isRepeat(one));
     if (repeatedReplies.length === confirmed) for (const message of arrived) message.confirmsRead = false;

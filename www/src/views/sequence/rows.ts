@@ -108,7 +108,7 @@ export function sequenceOf(trace: Trace, captions: readonly Moment[], context: C
       const note: NoteRow = { ...at, kind: 'note', text, actors: [id], look: isNewRole ? look : undefined };
       if (item.duplicates.some(({ fate }) => fate === 'repeated')) note.isFault = true;
       if (!text || !trace.members.has(id) || hidden.servers.includes(id)) return;
-      // The replies that commit these entries may be hidden, and one note then tells all of them.
+      // With hidden servers, consecutive notes of commits are merged, because the replies between them may be hidden.
       if (hidden.servers.length > 0) dropEarlierCommit(rows, note, item);
       addNote(rows, note, isNewRole && !item.isOnArrival);
     } else if (item.kind === 'leaseEnd') {

@@ -145,7 +145,7 @@ export class Trace {
   #read(state: RunState): void {
     const { step, timeMs, events: count } = state.frame().header;
     const events = state.events({ since: this.#events, limit: ALL });
-    // The last step of a run is read at the run's end, which may be later.
+    // Takes the time of the step's first event, because the last step of a run is read at the run's end, which may be later.
     const at = { step, timeMs: events[0]?.timeMs ?? timeMs };
     const servers = this.#serversOf(state);
     const { sent, ended } = this.#readTraffic(state, events, at);
@@ -243,7 +243,7 @@ export class Trace {
       message.isCopy = events.some((event) => event.kind === 'duplicated' && event.message === id);
       this.#inFlight.set(id, message);
     }
-    // `wait for heartbeat` and its like stop at the time when their messages are halfway.
+    // Collects the script's new waits. `wait for heartbeat` and similar lines stop when their messages are halfway, which identifies those.
     const lines = state.linesCarriedOut();
     const stops = state.experiment.script?.slice(this.#lines, lines).filter((line) => !line.do && !line.caption) ?? [];
     this.#lines = lines;
@@ -263,7 +263,7 @@ export class Trace {
     return { sent: [...fresh.values()], ended };
   }
 
-  /** A repeated reply becomes news if the one that it repeats is lost. */
+  /** Marks the empty chunks and repeated replies in flight. A reply no longer counts as repeated if the one that it repeats is lost. */
   #markRoutine(state: RunState): void {
     const [emptyChunks, repeated] = [emptyChunksIn(state), repeatedRepliesIn(state)];
     for (const [id, message] of this.#inFlight) {
@@ -285,7 +285,7 @@ export class Trace {
     if (kind === 'AppendEntries') this.#unanswered.set(link, [...(this.#unanswered.get(link) ?? []), message]);
   }
 
-  /** A follower with a slow disk replies some steps after the request has arrived. */
+  /** Finds the request that a reply answers. A follower with a slow disk replies some steps after the request has arrived. */
   #pair(reply: Message): void {
     const { from, to, index, success } = reply.data;
     const waiting = this.#unanswered.get(`${to}>${from}`) ?? [];

@@ -39,7 +39,7 @@ export interface HistoryDrawing {
   alternative: string;
 }
 
-/** Each width that a window passes through has one. */
+/** The most planners that are cached. Resizing a window makes one for each width that it passes through. */
 const MAX_PLANNERS = 16;
 /** The widths of the view in figures of 680, 560 and 336 px. */
 const USUAL_WIDTHS = [650, 530, 314];
@@ -98,7 +98,7 @@ export function historyPlan(scene: HistoryScene, size: HistorySize, at: Position
 
   const look = JSON.stringify([size, t.tag, t.serverName(1), targetsOf(highlight, 'hidden'), check?.linearizableUntil]);
   const stops = last.isInStory ? (story?.stops ?? []) : [];
-  // The run that leads to given logs is invented.
+  // The history starts after the given logs, because the run that leads to them is invented.
   const start = story?.given ? { step: story.given.step + 1, timeMs: story.given.timeMs } : null;
   const view = { measure, hasVerdict: true, ...size, t, highlight, start, stops, check, hasTerms: can(run, 'raft') };
   const planner = state.planners.get(look) ?? new Planner({ ...facts, end }, view);

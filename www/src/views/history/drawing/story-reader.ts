@@ -24,7 +24,7 @@ import {
 const EVENTS = [...LEADERSHIP_EVENTS, 'acted', 'called', 'asked', 'resent', 'redirected', 'returned'] as const;
 const MAX_EVENTS = 1_000_000;
 
-/** Each call reads only the steps that are new. The run must stay on one branch. */
+/** Reads a story's facts. Each call reads only the steps that are new. The run must stay on one branch. */
 export class StoryReader {
   /** The last step that has been read. */
   step = -1;
@@ -41,7 +41,7 @@ export class StoryReader {
     this.#run = run;
   }
 
-  /** The next call changes the result in place. */
+  /** The facts up to a position. The next call changes the result in place. */
   readUpTo({ step, timeMs }: Position): Facts {
     const end = { step, timeMs };
     if (step > this.step) this.#readSteps(end);
@@ -61,7 +61,7 @@ export class StoryReader {
     this.#nextEvent = last.frame().header.events;
     const violations = last.violations();
     const eventsAt = Map.groupBy(events, ({ step }) => step);
-    // Asking the engine costs far more than a step, so events say where to ask.
+    // Reading a state is expensive, so steps without a relevant event are skipped, unless the run has leases or no events.
     const readsEachStep = !can(run, 'events') || run.experiment.cluster.options?.leaseDriftPermille !== undefined;
     for (let step = this.step + 1; step <= end.step; step++) {
       const own = eventsAt.get(step) ?? [];
@@ -101,7 +101,10 @@ export class StoryReader {
     }
   }
 
-  /** A retry overwrites the outcome and the server of its operation, so attempts show only as changes. Returns whether one has ended. */
+  /**
+   * Updates an operation's attempts, and returns whether one has ended. A retry overwrites the outcome and the server of its operation,
+   * so attempts show only as changes.
+   */
   #update(view: OperationView, state: RunState, now: Instant, isResent: boolean): boolean {
     const from = { ...now, timeMs: view.calledMs };
     const operation: Operation = this.#operations[view.id] ?? { view, attempts: [], from, to: null, stale: null };

@@ -25,7 +25,7 @@ export function verdictAt({ facts, check, values, layout }: Plan, now: Instant):
     return { text: words.notLinearizable, reasons, colour: staleColour(false) };
   }
   const isLinearizable = check && now.step <= check.linearizableUntil;
-  // The answers may be linearizable or allowed, but saying only that would hide the damage.
+  // A second execution takes precedence: the answers may be linearizable or allowed, but saying only that would hide the damage.
   const repeated = facts.operations.find(({ ranTwice }) => ranTwice && compare(ranTwice, now) <= 0);
   if (repeated) {
     const key = shorten(repeated.view.key);

@@ -58,7 +58,7 @@ export function describeBand(t: Strings, row: LogRow, parts: readonly Part[], sp
 
 const uncommittedLook = ({ hasLostCommit }: LogRow): EntryLook => (hasLostCommit ? 'untrusted' : 'pending');
 
-/** The classes are those of a cell. */
+/** The CSS classes of a part, which are the same as those of a cell. */
 function lookOf(part: Part, row: LogRow): string {
   const { log } = row;
   if (part.kind !== 'entries')

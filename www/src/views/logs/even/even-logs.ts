@@ -58,7 +58,7 @@ export class EvenLogs implements Layout {
     // The columns end with an entry, and keep the reference log's end in view, even if an old leader's log is longer.
     const axis = { first, last: last - 1, visible: this.#columns(view, isFollowing ? newest : null, last - first) };
     window.place({ axis, followed: newest, hasOverviews: true }, held);
-    // The end may have come back to the window, as after a seek.
+    // Follows the newest entry again if it has come back into the window, as after a seek.
     window.resume();
     if (cursor.isClicked && cursor.focus && !contains(window.span, cursor.focus.index)) cursor.focus = null;
   }
@@ -79,7 +79,7 @@ export class EvenLogs implements Layout {
     return columns;
   }
 
-  /** A long label may change the columns, and with them the window. */
+  /** Measures the labels in view. Returns whether they may have changed the columns, and with them the window. */
   measure(state: LogState): boolean {
     return this.#sizer.measure(state, this.#measure);
   }
@@ -120,7 +120,7 @@ export class EvenLogs implements Layout {
     };
   }
 
-  /** The estimate is made for the site's font. In another, a label gets more room where it needs it. */
+  /** Chooses how labels are measured. The estimate is made for the site's font. In another, a label gets more room where it needs it. */
   #setFont(family: string): void {
     const font = `${family} ${document.fonts.status}`;
     if (font === this.#font) return;
@@ -129,7 +129,7 @@ export class EvenLogs implements Layout {
     this.#measure = family.startsWith(SITE_FONT) ? estimate : (...text) => Math.max(estimate(...text), inFont(...text));
   }
 
-  /** The workspace gets a class too, because the cluster's height depends on that of the rows. */
+  /** Sets the lines of a row. The workspace gets a class too, because the cluster's height depends on that of the rows. */
   #setLineCount(lineCount: LineCount): void {
     this.#lineCount = lineCount;
     this.#context.root.classList.toggle('tall-rows', lineCount > 1);
@@ -140,7 +140,7 @@ export class EvenLogs implements Layout {
 /** The width that the columns share, at a scale of 1. */
 const sharedPx = ({ room }: LogsView): number => room.widthPx - room.head.px - 2;
 
-/** The bands of several rows ask for the same indexes. */
+/** Caches the logs by span, because the bands of several rows ask for the same indexes. */
 function memoized(read: (span: Span) => LogState): (span: Span) => LogState {
   const states = new Map<string, LogState>();
   return (span) => {

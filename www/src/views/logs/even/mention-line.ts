@@ -43,7 +43,7 @@ export function drawMentions(
 const wordsOf = (t: Strings, mention: Mention): string =>
   t.logOverview.why[mention.why](mention.first, lastOf(mention), mention.servers.map(t.serverName));
 
-/** There is none if the logs have nothing to show for it, as when an overwritten entry has come back. */
+/** The button of a mention. There is none if the logs have nothing to show for it, as when an overwritten entry has come back. */
 function buttonOf(source: MentionSource, mention: Mention): TemplateResult[] {
   const { t, goTo } = source;
   const { why, first, count, servers, removal } = mention;
@@ -83,7 +83,7 @@ function currentEntries({ t, gridAt }: MentionSource, span: Span, servers: reado
   return [...entries.values()];
 }
 
-/** It is not struck through, which would make `y=1` read as `y≠1`. */
+/** Draws an overwritten entry. It is not struck through, which would make `y=1` read as `y≠1`. */
 function overwrittenEntry(t: Strings, { entry, was }: Overwritten): TemplateResult {
   const remark = was === 'uncommitted' ? '' : t.logs.was[was];
   const description = t.logOverview.overwrittenEntry(entry.term, entry.text, remark);

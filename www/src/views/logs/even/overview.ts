@@ -15,7 +15,7 @@ export interface EntriesPart extends Span, Terms {
   isConflict: boolean;
 }
 
-/** They differ only in the oldest entries of a log with more than `MAX_TERMS` terms. */
+/** The first and the last term of a part. They differ only in the oldest entries of a log with more than `MAX_TERMS` terms. */
 interface Terms {
   firstTerm: number;
   lastTerm: number;
@@ -27,9 +27,9 @@ export interface OverviewSource {
   read(span: Span): LogState;
 }
 
-/** A band tells so many of its latest terms apart. */
+/** A band shows this many of its latest terms separately. */
 const MAX_TERMS = 6;
-/** Without Log Matching, so many entries are read one by one. */
+/** Without Log Matching, up to this many entries are read one by one. */
 const MAX_SCAN = 128;
 /** However long the logs are, a difference between them gets this width if there is room. */
 const MIN_PART_PX = 6;
@@ -70,7 +70,7 @@ function termsOf(run: RunState, server: number, held: Span): (Span & Terms)[] {
   if (held.count === 0) return [];
   const termAt = (index: number) => entryIn(run, server, index)?.term ?? 0;
   const oldestTerm = termAt(held.first);
-  // With a rule off, a term may be lower than the one before it.
+  // Without Log Matching, short logs are scanned instead of bisected, because a term may be lower than the one before it.
   const mustScan = held.count <= MAX_SCAN && !hasLogMatching(run);
   const startOf = (term: number, last: number): number => {
     if (!mustScan) return term === oldestTerm ? held.first : bisect(held.first, last, (at) => termAt(at) === term);

@@ -32,7 +32,7 @@ export interface FittedLogs {
   span: Span;
 }
 
-/** The first that shows all that is needed: the story's layout, one for this step alone, or one with narrowed columns. */
+/** The first layout that shows all that is needed: the story's layout, one for this step alone, or one with narrowed columns. */
 export function fitLogs(ofStory: LogsLayout, needs: StepNeeds, step: number, t: CoreStrings): FittedLogs {
   const { logs, highlighted, marked, named, wanted, end } = needs;
   const needed = [...highlighted, ...marked, ...named, ...surroundingsOf(needs)].filter((index) =>
@@ -54,7 +54,7 @@ export function fitLogs(ofStory: LogsLayout, needs: StepNeeds, step: number, t: 
   const own = layOutLogs(logs, ofStory.size, ofStory.measure, ofStory);
   const gainsRoles = !keepsRoles && (own.roles === 'words' || ofStory.roles === 'words');
   if (isKept && !gainsRoles && !(own.isWhole && hidesMore(kept, needs))) return kept;
-  // A reader can scroll to columns that this step has not read.
+  // Keeps the story's widths for the columns that this step has not read, because a reader can scroll to them.
   const far = [...kept.layout.columns].filter(([index]) => index <= end);
   const layout = { ...own, columns: new Map([...far, ...own.columns]) };
   const alone = shown(layout);
@@ -115,7 +115,7 @@ function withSnapshots(fitted: FittedLogs, needs: StepNeeds, t: CoreStrings): Fi
   for (const row of needs.snapshots) {
     const index = row.log.lastDiscardedIndex;
     if (!contains(span, index) || !(row.snapshotState || index === layout.story.first)) continue;
-    // Only a state may take the room of the entries to come.
+    // Only a snapshot that shows its state may take the room of later steps' entries.
     const last = row.snapshotState ? needs.end : Math.max(...columns.keys());
     const freePx = layout.roomPx - widthsOf(layout, span.first, last);
     const px = lackingPx(layout, span.first, row, needs, t).find((one) => one <= freePx) ?? 0;
@@ -169,7 +169,7 @@ function narrowed(layout: LogsLayout, needs: StepNeeds, t: CoreStrings) {
   show(marked, 'term');
   show(named, 'short');
   show(meant, 'command', 'term');
-  // A caption that points at no entry most likely speaks of these.
+  // If the caption points at no entry, the unusual entries and the newest get room, since it most likely speaks of them.
   if (meant.length === 0 && highlightedSnapshots(needs).length === 0 && isShort(needs))
     show([...unusual, newest, end], 'command', 'all');
   show(isShort(needs) ? surroundingsOf(needs) : [...neighbours.slice(0, 1), ...unusualNeighbours], 'term');

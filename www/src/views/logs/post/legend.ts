@@ -58,7 +58,7 @@ export function legendOf(rows: readonly DrawnRow[], { safeIndex }: LogState, con
   const has = (start: string) => texts.some((text) => text.startsWith(start));
   const joint = has('C_old,new') ? postKey.joint : postKey.joint.replace('C_old,new', t.logs.joint);
   const shortForms = shortFormsIn(rows);
-  // One example explains each sign.
+  // The legend has one example for each sign with which a short configuration label begins.
   const changes = new Map(
     [...shortForms]
       .filter(([short]) => short !== t.logs.joint)
@@ -166,7 +166,7 @@ export function placeLegend(legend: readonly LegendItem[], layout: LogsLayout, l
   return basicsIn(minorLast) > basicsIn(inOrder) ? minorLast : inOrder;
 }
 
-/** Whether it gives way to the term and the commit bar. That of C_old,new does only where tight rows took the legend's room. */
+/** Whether an item gives way to those of the term and the commit bar. The item of C_old,new does so only if the rows are tight. */
 const isMinor = ({ key }: LegendItem, { choice }: LogsLayout): boolean =>
   key === 'joint' ? choice.isTight === true : ['change', 'omitted', 'noop'].includes(key);
 

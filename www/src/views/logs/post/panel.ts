@@ -119,7 +119,7 @@ class PostLogs implements RunPanel {
     const { store, hasRing } = this.#context;
     const frame = run.frame();
     const known = store.playback?.known;
-    // A run that plays plainly, or on a new branch, may not have the story's steps.
+    // The story is used only if the run has its steps. A run that plays plainly, or on a new branch, may not have them.
     const isRecorded = (story: Story) =>
       story.branch === frame.header.branch && endOf(story).step <= frame.header.headStep;
     const story = !store.moves?.count && known && isRecorded(known) ? known : null;
@@ -127,7 +127,7 @@ class PostLogs implements RunPanel {
     const source = [run, story, standingMarks(run, story, context.highlight).join(), names];
     if (!this.#read || !(store.moves?.count || isSame(source, this.#read.inputs))) {
       const read = readStoryLogs(run, story, context);
-      // Without a story, the roles to come are unknown.
+      // Without a story, the later roles are unknown, so room is kept for a long one.
       const longest = story ? [] : [context.t.logs.roleInTerm(context.t.cluster.oldLeader, 10)];
       this.#read = { inputs: source, logs: { ...read, roles: new Set([...read.roles, ...longest]) } };
     }
@@ -225,7 +225,7 @@ class PostLogs implements RunPanel {
   readonly #onClick = (event: Event): void => {
     const target = event.target as HTMLElement;
     const { side } = target.dataset;
-    // In a figure without controls, any other click toggles playback.
+    // Keeps clicks on these controls from the figure, where a click toggles playback if it has no controls.
     if (side || target.closest('button.log-heading, .log-more, .whole-legend')) event.stopPropagation();
     if (side && this.#shown) {
       const { layout, span, end } = this.#shown;
@@ -236,7 +236,7 @@ class PostLogs implements RunPanel {
 
 const isSame = (a: readonly unknown[], b: readonly unknown[]): boolean => a.every((one, i) => one === b[i]);
 
-/** Undefined while it is not displayed. */
+/** The size of the view and its text measure, or undefined while it is not displayed. */
 function sizeOf(root: HTMLElement) {
   const size = innerSize(root);
   return size.width > 0 ? { ...size, measure: measureInPost(root) } : undefined;

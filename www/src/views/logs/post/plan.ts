@@ -67,7 +67,7 @@ export interface EntryType {
   /** A line is cut at this width, unless a caption names it. */
   mostPx: number;
   rowPx: number;
-  /** Otherwise the term stands beside the command. */
+  /** Whether the term stands above the command, and not beside it. */
   isTermAbove: boolean;
 }
 
@@ -240,7 +240,7 @@ export function columnPx(
   );
 }
 
-/** Before it is stretched. An index that the story has not shown has the usual width. */
+/** The width of a column before it is stretched. An index that the story has not shown has the usual width. */
 export const widthAt = ({ columns, leastPx, story, measure }: LogsLayout, index: number): number =>
   columns.get(index) ?? Math.max(leastPx, Math.ceil(measure(indexText(index, story), SMALL)) + 16);
 

@@ -59,7 +59,7 @@ export function buildMenu(selection: Selection, context: MenuContext): MenuConte
     ...more,
     ...(!hasPanels && { key: '' }),
   });
-  // Opening the menu has already selected its subject.
+  // Inspect only shows the panel, because opening the menu has already selected its subject.
   const inspect = item('inspect', () => dispatch({ name: 'showPanel', detail: 'inspect' }));
   const inPanels = (...items: MenuItem[]) => (context.hasInspector ? [[inspect, ...(hasPanels ? items : [])]] : []);
   const send = (detail: Action) => dispatch({ name: 'act', detail });

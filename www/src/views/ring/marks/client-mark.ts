@@ -1,3 +1,5 @@
+// The cards that show each client's request and answer in the ring, and the places where a card may stand.
+
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { ClientFact } from '../../../analysis/ring-facts.js';
 import { type Highlight, hasClient } from '../../../scenario/presentation/highlight.js';
@@ -25,7 +27,7 @@ const MAX_HIGHLIGHTED = 48;
 const MAX_IN_CARD = 32;
 /** The widths to which a card's request is wrapped. */
 const CARD_WIDTHS = [190, 150, 118];
-/** The same where room is short. The answer then follows on the request's last line. */
+/** The widths that are tried where room is short. The answer then follows on the request's last line. */
 const DENSE_WIDTHS = [...CARD_WIDTHS, 90, 78, 64];
 const DENSE_PADDING = 4;
 /** A card is plainly at its server if all others are this much further away. */
@@ -104,7 +106,7 @@ function clientLabel(client: ClientFact, highlighted: boolean, context: LabelCon
   };
 }
 
-/** `kind` stands before a name that does not already say it. */
+/** Puts `kind` before a name, unless the name already contains it. */
 export const cardName = (name: string, kind: string): string =>
   name.toLowerCase().includes(kind) ? name : `${kind} ${name}`;
 
@@ -129,7 +131,7 @@ export function clientTexts(
 function standsAt(card: Box, server: Point, lead: number, { places, walls }: Geometry): boolean {
   const least = distanceTo(card, server) + lead;
   for (const other of places.values()) if (other !== server && distanceTo(card, other) < least) return false;
-  // A wide card may reach towards its server from beside another one.
+  // Also compares the distances from the card's centre, because a wide card may reach towards its server from beside another one.
   const toCenter = distance(card, server);
   for (const other of places.values()) if (1.2 * distance(card, other) < toCenter) return false;
   return firstWall(walls, card, server) > 1;
@@ -281,7 +283,7 @@ function gridOf(geometry: Geometry, size: Size, at: Point, name: string, allows:
   if (cached) return cached;
   const centers = [...geometry.places.values()];
   const points: (Point & { away: number })[] = [];
-  // One box is moved over the thousands of places.
+  // One box object is reused, because there are thousands of places.
   const box = { x: 0, y: 0, width, height };
   const isCovered = (center: Point) => distanceTo(box, center) < geometry.radius;
   for (box.y = height / 2; box.y <= geometry.height - height / 2; box.y += GRID)

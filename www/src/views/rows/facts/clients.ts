@@ -20,9 +20,9 @@ export function clientsShown(facts: Facts, { clients }: Content, lanes: number):
 
 /** What the reader should look at among the clients' requests. */
 export interface Requests {
-  /** Their answers belong to an earlier moment, and could be misread as answers of this one. */
+  /** The requests whose answers belong to an earlier moment, and could be misread as answers of this one. */
   earlier: ClientFact[];
-  /** It gets the arrow to its server. Two arrows would share the margin, and neither could be followed. */
+  /** The one request that gets an arrow to its server. Two arrows would share the margin, and neither could be followed. */
   tied: ClientFact | undefined;
 }
 
@@ -57,7 +57,10 @@ const sentMsOf = ({ operation, retry }: RequestFact): number => retry?.timeMs ??
 const idOf = (operation: ClientFact['operation']): number | string =>
   operation.kind === 'refusedChange' ? operation.request : operation.id;
 
-/** A reader's move can give a new request the id of one in the story, so the times must be equal too. */
+/**
+ * Whether two facts are the same request in the same state. It compares the times too, because a reader's move can reuse an id of the
+ * story.
+ */
 const isUnchanged = ({ operation: a }: ClientFact, { operation: b }: ClientFact): boolean =>
   idOf(a) === idOf(b) && a.calledMs === b.calledMs && a.returnedMs === b.returnedMs && a.outcome === b.outcome;
 
@@ -67,7 +70,10 @@ function supersedes({ operation: write }: ClientFact, { operation: read, stale }
   return write.key === read.key && write.id > read.id && write.calledMs >= (read.returnedMs ?? Infinity);
 }
 
-/** Its entry already shows where it went. A retry may have several entries. */
+/**
+ * Whether a write has succeeded without a retry. It needs no arrow, because its entry shows where it went. A retry may have several
+ * entries.
+ */
 const isDoneWrite = ({ operation: { kind, outcome }, retry }: RequestFact): boolean =>
   kind !== 'get' && outcome === 'ok' && !retry;
 

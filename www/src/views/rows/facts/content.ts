@@ -79,7 +79,7 @@ export function contentOf({ run, story, moves, highlight }: RowsScene, samples: 
   return {
     ids,
     hiddenIds,
-    // An entry of given logs has nothing but its term.
+    // Given logs always show their terms, because their entries have nothing else.
     hasEntryTerms:
       isOpenEnded ||
       Boolean(story?.given) ||

@@ -105,7 +105,7 @@ export interface Facts {
   quorums: Quorums | null;
 }
 
-/** Without `at`, it reads the run's current step. */
+/** Reads the facts of the step `at`, by default the run's current one. */
 export function readFacts({ run, story, highlight, t, moves }: RowsScene, at?: number): Facts {
   const markers = markersOf(run);
   const state = at === undefined ? run : run.at(at);
@@ -117,7 +117,7 @@ export function readFacts({ run, story, highlight, t, moves }: RowsScene, at?: n
   const written = snapshotsWritten(state);
   const retries = retriedWrites(run, state, operations);
   const mayHaveDuplicates = mayRetry(run);
-  // The values in the history behind given logs are invented.
+  // With given logs, keeps only the values that a client's request has, because those of the history behind the logs are invented.
   const isAuthored = ([key, value]: [string, string]) =>
     !story?.given || operations.some((one) => one.key === key && one.value === value);
   const servers = drawnServers(frame, membership).map((server): ServerFacts => {
@@ -221,7 +221,7 @@ function votesOf(state: RunState, server: FrameServer): number[] {
   if (appearance(server) !== 'leader') return range(1, count).filter((voter) => hasBit(votesGranted, voter));
   const counted = state.lastEvents({ server: id, kinds: ['voteCounted'], limit: 2 * count });
   const votes = counted.flatMap((event) => (event.kind === 'voteCounted' && !event.data.preVote ? event.data : []));
-  // An election begins with the candidate's own vote.
+  // The latest election's votes go back to the candidate's own, with which an election begins.
   const own = votes.slice(0, votes.findIndex(({ voter }) => voter === id) + 1);
   return range(1, count).filter((one) => own.some(({ voter, granted }) => granted && voter === one));
 }
@@ -246,7 +246,7 @@ function faultsOf(run: Run, state: RunState, links: Link[], t: CoreStrings): Fac
   });
 }
 
-/** Quorums are found only for the current step. For planning, these take as much room as any. */
+/** Placeholder quorums for planning, which take as much room as any. Real ones are found only for the current step. */
 function widestQuorums(all: ServerFacts[]): Quorums {
   const { id: leader = 1, term = 0, lastIndex: index = 0 } = all.find(({ look }) => look === 'leader') ?? all[0] ?? {};
   const servers = all.map(({ id }) => id);

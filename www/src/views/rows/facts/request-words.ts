@@ -28,7 +28,7 @@ export function remarkOf({ operation, served, wait, fate, stale }: RequestFact, 
   if (fate) return { texts: words.retryFate[fate] };
   if (operation.outcome !== 'ok' || !served || served.service === 'unconfirmed') return { texts: [] };
   const isConfirmed = served.service === 'readIndex' || served.service === 'noLease';
-  // Such a read is stale only if a rule is off or a bug is injected, and its confirmation may then be missing.
+  // A stale read is not called confirmed. It is stale only if a rule is off or a bug is injected, and the confirmation may then be missing.
   if (isConfirmed && stale) return { texts: [] };
   return { texts: [isConfirmed ? words.confirmed : words.askedNoOther], isOptional: true };
 }

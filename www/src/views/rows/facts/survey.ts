@@ -51,7 +51,7 @@ export function surveyOf(scene: RowsScene): Sample[] {
   return byKey.get(key) ?? [];
 }
 
-/** Without `at`, it reads the run's current step. */
+/** Samples the step `at`, by default the run's current one. */
 export function sampleOf(scene: RowsScene, isStop: boolean, at?: number): Sample {
   const facts = readFacts(scene, at);
   const state = at === undefined ? scene.run : scene.run.at(at);

@@ -143,7 +143,7 @@ function readFlights(
     .sort((a, b) => Number(a.look.isHighlighted) - Number(b.look.isHighlighted) || a.id - b.id);
 }
 
-/** In an InstallSnapshot, `prevIndex` is the snapshot's last index. */
+/** The indexes that a message carries. In an InstallSnapshot, `prevIndex` is the snapshot's last index. */
 function cargoOf({ kind, prevIndex, entries }: FrameMessage): Cargo | null {
   if (KIND_NAMES[kind] === 'InstallSnapshot') return { kind: 'snapshot', first: 1, last: prevIndex };
   const hasEntries = KIND_NAMES[kind] === 'AppendEntries' && entries > 0;
@@ -152,7 +152,10 @@ function cargoOf({ kind, prevIndex, entries }: FrameMessage): Cargo | null {
 
 const isCut = ({ cuts }: Facts, { from, to }: Link): boolean => cuts.some((cut) => cut.from === from && cut.to === to);
 
-/** The hub sends each request and gets each reply. Only ReadIndex goes the other way, from a follower to its leader. */
+/**
+ * Finds the hub of a message. The hub sends each request and gets each reply. Only ReadIndex goes the other way, from a follower to its
+ * leader.
+ */
 export function transferOf(kind: string, from: number, to: number): Transfer {
   const isFromHub = kind.endsWith('Reply') === kind.startsWith('ReadIndex');
   return { from, to, hub: isFromHub ? from : to };

@@ -62,7 +62,10 @@ function previousCaption({ story }: RowsScene, survey: Sample[], step: number, i
   return survey.find((sample) => sample.step === passed?.step);
 }
 
-/** A survey does not read every step, so its plan can lack room for something that this step has. */
+/**
+ * Whether the story's plan has room for a step. A survey does not read every step, so its plan can lack room for something that this
+ * step has.
+ */
 function hasRoomFor({ content, fit, footer }: Plan, step: Sample): boolean {
   return covers(content, step, fit.cells.form === 'valueOnly') && (step.clients.length === 0 || footer.lanes > 0);
 }

@@ -32,7 +32,7 @@ const GAP_PX = 4;
 /** The room of the shortest arrow, with its gaps. */
 const MIN_ARROW_PX = 16;
 const ANSWER_HEIGHT_PX = 17;
-/** Of the icon of a client that has no current request. */
+/** The opacity of the icon of a client that has no current request. */
 const IDLE_OPACITY = 0.4;
 
 export function paintFooter(canvas: Canvas, layout: StepLayout): void {

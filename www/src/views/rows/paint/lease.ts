@@ -12,7 +12,7 @@ export const LEASE_HEIGHT_PX = 12;
 const RADIUS = 2;
 /** The bar shrinks in steps of this size, because a film stores each of its looks. */
 const STEP_PX = 2;
-/** The text must be legible both on the red and beside it. */
+/** The red of an outlived lease is pale, so that the text is legible both on it and beside it. */
 const OUTLIVED_LAYERS = [{ colour: 'danger', opacity: 0.35 }] as const;
 
 /** The lease of a row at the run's current time, around y = 0. */

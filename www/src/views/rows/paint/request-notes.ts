@@ -18,7 +18,7 @@ interface Place {
 
 const TAG_RADIUS = 3;
 
-/** Returns the width that the tag takes, which is 0 if it has no room. A lease read has the colour of its lease. */
+/** Paints a tag, and returns the width that it takes, which is 0 if it has no room. A lease read has the colour of its lease. */
 export function paintTag(canvas: Canvas, view: View, request: RequestFact, { x, right, y, isCurrent }: Place): number {
   const px = tagPx(request, view);
   if (px === 0 || x + px > right) return 0;

@@ -27,7 +27,7 @@ const HIGHLIGHT_INSET_PX = 1;
 /** A role that is longer than planned may come this close to the log. */
 const MIN_ROLE_GAP_PX = 2;
 
-/** Returns the room that it leaves for the bar of a lease, which changes between steps. */
+/** Paints a row, and returns the room that it leaves for the bar of a lease, which changes between steps. */
 export function paintRow(canvas: Canvas, layout: StepLayout, server: ServerFacts): Obstacle | undefined {
   const { plan, facts } = layout;
   if (hasServer(facts.highlight, server.id)) paintHighlight(canvas, layout);

@@ -1,4 +1,5 @@
-// A figure or lesson that is paused at a caption is read like a still picture, so it hides routine messages. This needs no DOM.
+// Chooses the messages that a figure or lesson shows while it is paused at a caption. It is then read like a still picture, so routine
+// messages are hidden. This needs no DOM.
 
 import { emptyChunksIn } from '../../../analysis/cluster/empty-chunks.js';
 import { repeatedReadsIn } from '../../../analysis/cluster/repeated-reads.js';
@@ -51,7 +52,7 @@ export function routineTest(run: Run): (message: FrameMessage) => boolean {
   };
 }
 
-/** In a successful reply, `prevIndex` is the follower's matchIndex. */
+/** Whether a reply is news to its leader about an uncommitted entry. In a successful reply, `prevIndex` is the follower's matchIndex. */
 function acknowledgesNewEntry(frame: Frame, { from, to, term, prevIndex }: FrameMessage): boolean {
   const leader = frame.servers[to - 1];
   return (

@@ -1,3 +1,5 @@
+// Reads what several views show about a cluster: state machines, clients, snapshot progress, partitions and link quality.
+
 import { latestRequests, recentOperations } from '../../../analysis/clients/requests.js';
 import { emptyChunksIn } from '../../../analysis/cluster/empty-chunks.js';
 import { type ClusterMembership, drawnServers } from '../../../analysis/cluster/membership.js';

@@ -8,7 +8,10 @@ import type { Position } from '../../../scenario/presentation/story.js';
 /** These steps are enough to deliver a broadcast and its replies. */
 const STEPS_PER_SERVER = 2;
 
-/** Simulated time ends the mark. Under manual delivery that time may stand still, so later steps end it too. */
+/**
+ * Whether a loss is still marked. The mark ends after some simulated time, or after some steps, since time may stand still under manual
+ * delivery.
+ */
 export function isLossRecent(loss: Position, frame: Frame): boolean {
   const { step, timeMs, servers } = frame.header;
   if (timeMs - loss.timeMs >= LOSS_SHOWN_MS) return false;

@@ -1,3 +1,5 @@
+// The labels of log entries: a command, a no-op or a change of membership, in full and in shorter forms.
+
 import {
   type Configuration,
   configurationBefore,
@@ -47,7 +49,10 @@ export function describeWindow(
   );
 }
 
-/** The snapshot has a later configuration than a kept entry replaces. Undefined if the earlier one's entry may be discarded. */
+/**
+ * The configuration that a kept entry replaces, read from the kept entries because the snapshot has a later one. Undefined if that
+ * configuration's entry may have been discarded.
+ */
 function configurationBeforeKept(run: RunState, server: number, index: number): Configuration | undefined {
   for (const earlier of configurationIndexes(run).toReversed()) {
     if (earlier >= index) continue;
@@ -81,7 +86,7 @@ export const membersText = ({ voters, votersOutgoing, learners }: Configuration,
 
 const SIGNS = { voter: '+', learner: '+', demote: '↓', remove: '−' };
 
-/** `null` if nothing changes, which takes a rule that is off. */
+/** The labels of a change of membership, the longest first. `null` if nothing changes, which is possible only with a rule off. */
 function describeChange(before: Configuration, next: Configuration, t: CoreStrings): string[] | null {
   if (isJoint(next)) return ['C_old,new', t.logs.joint];
   if (isJoint(before)) return ['C_new'];

@@ -51,7 +51,7 @@ export class LogHistory {
     return commits.length + this.#truncations.length;
   }
 
-  /** Those up to the current step. */
+  /** The truncations up to the current step. */
   get truncations(): readonly Truncation[] {
     return this.#truncations;
   }

@@ -48,7 +48,7 @@ export function readLogs(source: LogSource, { first, count }: { first: number; c
   const logs = frame.servers.map(({ id }) => drawnLog(run, id, first, count));
   const commits = commitsOf(history, given, reveals(highlight, 'commit'));
   const membership = readMembership(run);
-  // The state after given logs has values of their invented history.
+  // With given logs, a snapshot's state is not shown, because it has values of their invented history.
   const showsSnapshots =
     !given && (source.showsSnapshots || reveals(highlight, 'snapshot') || reveals(highlight, 'state'));
 
@@ -142,7 +142,7 @@ export function progressOf(frame: Frame, id: number, leader = newestServer(frame
   return state > 0 ? { matchIndex, nextIndex } : null;
 }
 
-/** It changes whenever the logs look different. Messages alone change nothing. */
+/** A key that changes whenever the logs look different. Messages alone change nothing. */
 export function logsKey(frame: Frame): string {
   const { branch, logVersion, rulesOff, violations } = frame.header;
   const reference = newestServer(frame.servers);

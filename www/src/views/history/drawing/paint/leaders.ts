@@ -11,7 +11,7 @@ import type { Instant, Leadership } from '../facts.js';
 import { HEIGHT, type LeaderRow, NAME_FONT } from '../plan/layout.js';
 import { type Canvas, HIGHLIGHT } from './canvas.js';
 
-/** That of a band after a later leader's election. */
+/** The opacity of a band after a later leader's election. */
 const SUPERSEDED_OPACITY = 0.45;
 const PADDING_PX = 5;
 
@@ -45,7 +45,7 @@ function paintBand(canvas: Canvas, leadership: Leadership, y: number, isShared: 
   caption(canvas, believes, old, right, middle, 'muted');
 }
 
-/** A lease turns red where it outlasts the election of a later leader. */
+/** Paints the leases of a leadership. A lease turns red where it outlasts the election of a later leader. */
 function paintLeases(canvas: Canvas, { term, successor, leases }: Leadership, y: number): void {
   const { words, layout } = canvas;
   const xOf = (at: Instant | undefined) => (at ? layout.axis.x(at) : layout.right);
@@ -66,7 +66,7 @@ function paintLeases(canvas: Canvas, { term, successor, leases }: Leadership, y:
   }
 }
 
-/** The first of some texts that fits between `left` and `right`. */
+/** Paints the first of some texts that fits between `left` and `right`. */
 function caption(canvas: Canvas, texts: string[], left: number, right: number, y: number, fill: Colour): void {
   if (right - left <= 2 * PADDING_PX) return;
   const text = texts.find((one) => canvas.px(one) + 2 * PADDING_PX <= right - left);

@@ -43,7 +43,7 @@ export function paintClientRows(
   }
 }
 
-/** An attempt without an answer may still take effect. Its bar goes on in dashes, up to its retry or at least past its dot. */
+/** Continues the bar of an unanswered attempt in dashes, since it may still take effect: up to its retry, or at least past its dot. */
 export function paintOpenEnd(canvas: Canvas, { operation, parts, y, limit }: Bar, dotX = 0): void {
   const { barPx, right } = canvas.layout;
   const [first, retry] = parts as [Part, Part?];
@@ -80,7 +80,7 @@ export function paintBar(canvas: Canvas, bar: Bar): void {
     const right = hasEnded ? part.right : Math.max(part.left + 2, layout.axis.isLinear ? part.right : canvas.nowX);
     const isSolid = paint.fill === 'danger';
     const opacity = bar.isFuture && !isSolid ? FUTURE_OPACITY : 1;
-    // The row's line must not show through.
+    // Covers the row's line, so that it does not show through a translucent bar.
     if (opacity < 1) canvas.line(part.left, right, y + barPx / 2, { stroke: 'surface', strokeWidth: 4 });
     canvas.band({ from, to: isAnswered ? to : null }, [part.left, right], y, barPx, { ...paint, opacity });
 
@@ -137,7 +137,7 @@ export function paintMissed(canvas: Canvas, read: Bar, bars: readonly Bar[]): vo
   const way = down || 1;
   canvas.path(`M${n(x)} ${tip}l${-half} ${-length * way}h${2 * half}z`, { fill });
   if (down === 0 || write.limit <= x + length) {
-    // Other bars are in the way, so it runs between the rows.
+    // Other bars are in the way, so the arrow runs between the rows.
     const start = down > 0 ? write.y + barPx : write.y;
     canvas.path(`M${n(from - RADIUS)} ${start}v${tip - length * way - start}h${n(x - from + RADIUS)}`, paint);
     return;
@@ -155,7 +155,7 @@ export function paintMissed(canvas: Canvas, read: Bar, bars: readonly Bar[]): vo
   }
 }
 
-/** The instant at which an operation can have taken effect. It is below a label of one line. */
+/** Paints the dot at which an operation can have taken effect. On a bar of one line, the dot is below the label. */
 export function paintDot(canvas: Canvas, x: number, { y }: Bar): void {
   const { barPx } = canvas.layout;
   const [drop, radius] = barPx === TALL.barPx ? [0, 3.5] : [1, 3];

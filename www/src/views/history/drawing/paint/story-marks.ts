@@ -30,7 +30,8 @@ export function paintStory(canvas: Canvas, plan: Plan): void {
       canvas.upright(x, top, axisY, { stroke: 'line-strong', strokeOpacity: 0.35 });
   for (const flag of flags) {
     const row = leaders.find(({ id }) => id === flag.server);
-    // A solid line through another server's band would seem to be about that server.
+    // The solid line ends at its server's row, or above the rows if that server has none. Through another server's band, it would seem
+    // to be about that server.
     const end = row ? row.y + row.height : flag.server ? leadersTop : clientsTop;
     paintFlag(canvas, flag, leadersTop, end);
     paintFaultLine(canvas, flag, end, axisY);

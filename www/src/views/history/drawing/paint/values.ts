@@ -1,4 +1,4 @@
-// Paints the value of a key by the order of the dots, which drop onto its lane.
+// Paints the lane that shows a key's value over time, in the order of the operations' dots.
 
 import { isWrite } from '../../../../analysis/clients/stale-reads.js';
 import { abridged } from '../../../../ui/graphics/abridge.js';
@@ -67,7 +67,10 @@ export function paintValues(canvas: Canvas, { key, y, dots }: Plan['values'][num
   }
 }
 
-/** The checker's order has no place for it. Its value is certain only if it is a put, and no other dot is below its retry. */
+/**
+ * The change made by a second execution, for which the checker's order has no place. Its value is certain only if it is a put, and no
+ * other dot is below its retry.
+ */
 function secondExecution(bar: Bar, dots: readonly Dot[]): Change {
   const { left, right } = bar.parts.at(-1) as Part;
   const { kind, value } = bar.operation.view;

@@ -36,7 +36,10 @@ export interface WantedTick extends Pick<Tick, 'at' | 'top'> {
 
 export const flagsHeight = (rows: number): number => (rows > 0 ? rows * HEIGHT.flag + 2 : 0);
 
-/** A text stands right or left of its line, in the lowest row in which no other text or line meets it. Otherwise it is left out. */
+/**
+ * Places the texts of faults. Each stands right or left of its line, in the lowest row in which no other text or line meets it.
+ * Otherwise it is left out.
+ */
 export function placeFlags(faults: readonly Fault[], rows: number, { axis, measure, width }: Layout): Flag[] {
   const flags: Flag[] = [];
   const lines = faults.map(({ at }) => axis.x(at));
@@ -63,7 +66,7 @@ export function placeFlags(faults: readonly Fault[], rows: number, { axis, measu
   return flags;
 }
 
-/** Earlier ones of `wanted` take precedence. No text begins before `start`. */
+/** Places the ticks whose texts have room. Earlier ones of `wanted` take precedence. No text begins before `start`. */
 export function placeTicks(wanted: readonly WantedTick[], start: number, { axis, measure, width }: Layout): Tick[] {
   const ticks: (Tick & { px: number })[] = [];
   for (const { at, top, place, text = `${Math.round(at.timeMs)} ms` } of wanted) {

@@ -16,9 +16,9 @@ export interface Need {
   px: number;
 }
 
-/** A stretch without a need gets room by the root of its duration, up to this one. */
+/** A stretch without a need gets room by the square root of its duration, which is capped at this value. */
 const LONGEST_MS = 400;
-/** A story plays on after its last event. */
+/** The cap for the last stretch. It is small, because a story plays on after its last event. */
 const LAST_MS = 4;
 const SCALE_PRECISION = 0.001;
 

@@ -61,7 +61,7 @@ export function labelPx([main, note, took]: Label, { density, measure }: Letteri
   return Math.max(...lines, withDuration) + 2 * density.padding;
 }
 
-/** An attempt without an end reaches `end`. The bar is at least `minPx` wide. */
+/** The bar of an operation. An attempt without an end reaches `end`. The bar is at least `minPx` wide. */
 export function barOf(operation: Operation, y: number, end: Instant, layout: Layout, minPx = 0): Bar {
   const { axis } = layout;
   const left = axis.x(operation.from);
@@ -94,7 +94,7 @@ export function rowsOf(operations: readonly Operation[]): number[] {
 export function labelBeside(bar: Bar, start: number, { measure, t, density }: Layout): number {
   const { operation, parts, left, right, limit } = bar;
   const before = left - start - 2 * BESIDE_GAP_PX;
-  // Dashes follow an unknown outcome.
+  // There is no room after a bar with an unknown outcome, because dashes follow it.
   const after = operation.view.outcome === 'unknown' ? 0 : limit - right - 2 * BESIDE_GAP_PX;
   const inside = right - left - 2 * density.padding;
   if (parts.some(({ label }) => label >= 0) || Math.max(before, after, inside) < MIN_LABELLED_PX) return right;

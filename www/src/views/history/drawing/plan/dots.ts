@@ -14,7 +14,7 @@ const INSET_PX = 9;
 export interface Dot {
   x: number;
   bar: Bar;
-  /** That of its key afterwards. */
+  /** The value of the operation's key afterwards. */
   value: string | null;
 }
 
@@ -24,7 +24,8 @@ const precedes = (a: Operation, b: Operation): boolean =>
 
 /** The orders that get dots. Dots explain something only if a write overlaps another operation on its key. */
 export function ordersToDraw(orders: readonly number[][], operations: readonly Operation[]): Operation[][] {
-  // The order may be that of a longer run, in which more operations have answers.
+  // Keeps the writes that have not failed and the reads that have succeeded. The order may be that of a longer run, in which more
+  // operations have answers.
   const counts = (one: Operation) => (isWrite(one.view) ? one.view.outcome !== 'fail' : hasSucceeded(one));
   const known = orders
     .map((ids) => ids.flatMap((id) => operations[id] ?? []).filter(counts))

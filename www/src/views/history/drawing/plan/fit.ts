@@ -7,11 +7,11 @@ import { fittedAxis, type Need } from './axis.js';
 import { labelPx, labelsIn, shownAttempts } from './bars.js';
 import { type Density, type Layout, SMALL_FONT, TALL } from './layout.js';
 
-/** The densest at which a part of a story is drawn. A whole story may be denser. */
+/** The highest density at which a part of a story is drawn. A whole story may be denser. */
 export const EXCERPT_DENSITY: Density = { label: 3, font: 11, padding: 4, stepPx: 5 };
 export const DENSEST: Density = { label: 4, font: 11, padding: 3, stepPx: 3 };
 
-/** From the most generous. */
+/** The densities that are tried, from the most generous to the densest. */
 const DENSITIES: Density[] = [
   { label: 0, font: 13, padding: 9, stepPx: 10, fitsStops: true, hasDurations: true },
   { label: 0, font: 12, padding: 7, stepPx: 8, fitsStops: true, hasDurations: true },
@@ -42,7 +42,7 @@ export type Room = Omit<Layout, 'axis' | 'density'>;
 
 /** The layout at the most generous density that fits. */
 export function fitLayout(content: Content, room: Room): Layout {
-  // The largest letters need a tall bar.
+  // A flat bar skips the first density, whose large letters need a tall bar.
   for (const density of DENSITIES.slice(room.barPx === TALL.barPx ? 0 : 1)) {
     const axis = axisAt(density, content, room);
     if (axis.fits) return { ...room, density, axis };
@@ -82,7 +82,7 @@ export function axisAt(density: Density, content: Content, room: Room): ReturnTy
     if (!successor) continue;
     if (!to) need(successor.at, to, textPx(words.oldLeader[1]));
     const expiry = leases.at(-1)?.hasExpired && leases.at(-1)?.to;
-    // The margin between a lease and the next election is the point of a lease.
+    // Keeps the gap between a lease's end and the next election visible, because that margin is what makes a lease safe.
     if (expiry && compare(expiry, successor.at) < 0)
       need(expiry, successor.at, density.label === 0 ? textPx(words.leaseEnds) : 3 * density.stepPx);
   }

@@ -21,7 +21,7 @@ export const TALL: Spacing = { barPx: 38, leader: 6, row: 10, section: 15 };
 /** A bar has one line. */
 export const FLAT: Spacing = { barPx: 22, leader: 2, row: 7, section: 9 };
 export const SNUG: Spacing = { barPx: 20, leader: 1, row: 5, section: 4 };
-/** It also has no time axis. */
+/** The lowest spacing. A drawing with it has no time axis. */
 export const LOW: Spacing = { barPx: 18, leader: 1, row: 4, section: 3 };
 
 export interface Density {

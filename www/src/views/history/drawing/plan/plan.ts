@@ -25,7 +25,7 @@ import {
   TALL,
 } from './layout.js';
 
-/** The page shrinks a drawing that is too high for its view. */
+/** A plan fits if it does at this zoom, because the page shrinks a drawing that is too high for its view. */
 const MIN_ZOOM = 0.94;
 /** Without a given height, more rows of clients than this have bars of one line. */
 const MAX_TALL_ROWS = 7;
@@ -34,7 +34,7 @@ const MAX_FLAG_ROWS = 3;
 const ROW_GAP_PX = 4;
 
 export interface View extends Surroundings {
-  /** With it, the drawing saves room if it has to. It may still be higher. */
+  /** The available height. The drawing uses tighter spacing to fit it, but may still be higher. */
   height?: number;
   hasVerdict: boolean;
   hasTerms: boolean;
