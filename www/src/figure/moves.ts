@@ -20,7 +20,7 @@ export function mountMoves(context: PanelContext<CoreStrings>, moves: ReaderMove
   const inView = new IntersectionObserver((entries) => {
     if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
     inView.disconnect();
-    // The first move tries again, and reports a failure.
+    // A failed prefetch is ignored: the first move loads the engine again, and reports a failure then.
     loadEngine(moves.buttons.length > 0).catch(() => {});
   });
   const { connection } = navigator as { connection?: { saveData?: boolean } };
@@ -44,7 +44,7 @@ export function mountMoves(context: PanelContext<CoreStrings>, moves: ReaderMove
       store.say(now.reason ?? '');
       if (!now.reason) moves.request({ kind: now.kind });
     };
-    // Several requests in a row are as many moves.
+    // Each click of Write or Read is a move, even in a double click. The other buttons take a double click as one press.
     const onClick = word === 'write' || word === 'read' ? press : onePress(press);
     return html`<button type="button" part="move" data-move=${kind} aria-disabled=${reason ? 'true' : nothing} title=${reason ?? nothing} @click=${onClick}>${labels.names[kind]}</button>`;
   }

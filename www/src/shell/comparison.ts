@@ -62,7 +62,10 @@ export class Comparison {
   }
 }
 
-/** The two runs can take different times to reach a caption, so they are matched caption by caption. */
+/**
+ * Maps a position in one story to the other. The two runs can take different times to reach a caption, so they are matched caption by
+ * caption.
+ */
 export function matchPosition(story: Story, other: Story, at: number): number {
   const shared = Math.min(story.stops.length, other.stops.length);
   const bounds = (one: Story) => [0, ...one.stops.slice(0, shared).map((stop) => stop.at), endOf(one).at];

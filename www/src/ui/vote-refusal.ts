@@ -1,4 +1,4 @@
-// Words a vote that a server refuses although it has heard from no leader. The event gives a leader, its followers and a server
+// Describes a vote that a server refuses although it has heard from no leader. The event gives a leader, its followers and a server
 // that has just restarted the same reason, so this reads the server's state.
 
 import { ROLE } from '../engine/frame.js';
@@ -15,7 +15,7 @@ export function voteRefusalNote(
 ): string | undefined {
   const { kind, data, server, id, step } = event;
   if (kind !== 'voteDenied' || data.reason.type !== 'leaderAlive' || !server || !id || !step) return undefined;
-  // The event may belong to another branch.
+  // Ignores an event of another branch.
   if (run.lastEvents({ since: id, until: id + 1, kinds: [kind], server })[0]?.step !== step) return undefined;
   const { role, leader } = run.at(step).frame().servers[server - 1] ?? {};
   const isLeader = role === ROLE.leader;

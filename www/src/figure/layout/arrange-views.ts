@@ -36,7 +36,7 @@ const LOG_ROW = 15;
 const LOG_MARGINS = 45;
 /** The height of a chart, a history or a diagram. */
 const CHART_HEIGHT = 200;
-/** That of a history that is the main view. It has room for bars of two lines, or for six clients. */
+/** The height of a history that is the main view. It has room for bars of two lines, or for six clients. */
 const MAIN_HISTORY_HEIGHT = 280;
 /** In a view narrower than `width`, two charts are stacked and need `stackedHeight`. */
 const TWO_CHARTS = { width: 430, stackedHeight: 250 };

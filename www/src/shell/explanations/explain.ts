@@ -92,7 +92,7 @@ function purposeOf(message: FrameMessage, t: CoreStrings): string | undefined {
   }
 }
 
-/** It always has the server's full name, which the ring may have abbreviated. */
+/** Explains a server's timer. The explanation always has the server's full name, which the ring may have abbreviated. */
 export function explainTimer(run: Run, id: number, t: CoreStrings): Explanation | null {
   const server = run.frame().servers[id - 1];
   if (!server) return null;
@@ -108,7 +108,7 @@ export function explainTimer(run: Run, id: number, t: CoreStrings): Explanation 
   return explanation(words, words.electionTimer(ms), words[outcome](name));
 }
 
-/** `null` for an empty cell without marks. */
+/** Explains a cell of the logs. Returns `null` for an empty cell without marks. */
 export function explainCell(run: Run, cell: DrawnCell, t: CoreStrings, given?: GivenLogs): Explanation | null {
   const { server: id, index, overwritten } = cell;
   const { servers } = run.frame();
@@ -127,7 +127,7 @@ export function explainCell(run: Run, cell: DrawnCell, t: CoreStrings, given?: G
   }
   const entry = log.entries.find((one) => one.index === index);
   if (!entry) return notes.length > 0 ? explanation(words, words.noEntry(name, index), ...notes) : null;
-  // The commands and the commits behind given logs are invented.
+  // For an entry of given logs, leaves out the command and says less about the commit, because both are invented.
   const isGiven = isGivenEntry(given, entry);
   const [label = ''] = describeWindow(run, log, t).get(index)?.labels ?? [];
   const reference = cell.is('conflict') && newestServer(servers);
