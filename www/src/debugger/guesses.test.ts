@@ -221,7 +221,7 @@ test.for([1, 3])('the line about a vote request that S%i ignores has the page’
   const onPage = describeStep(cluster, denial?.step ?? 0, en);
   raft.seek(0);
   vi.runAllTimers();
-  expect(denial?.text).toContain('recently heard from a leader');
+  expect(denial?.text).toContain('assumes a live leader');
   expect(lines).toEqual([expect.stringContaining(onPage.slice(0, -1))]);
   expect(lines[0]?.includes('heard from')).toBe(voter !== 1);
 });
