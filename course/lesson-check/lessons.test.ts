@@ -1,7 +1,7 @@
 // Every lesson, in every variant, with its rule and without it.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { readCurriculum } from '../../tools/scripts/site/course.mjs';
 import { withLineNumbers } from '../../tools/scripts/site/lesson-anchors.mjs';
 import { readLesson } from '../../tools/scripts/site/lesson-files.mjs';
@@ -217,6 +217,28 @@ testSample([
   workshop.dispose();
   cluster.dispose();
 });
+
+// The history's verdict is only about linearizability, so a green one would contradict the violation beside it.
+testSample(IDS.filter((id) => isRaft(id) && JSON.stringify(readLesson(id)).includes('"view":"history"')))(
+  '%s: no step shows a linearizable history while safety is violated',
+  async (scenario) => {
+    const workshop = new Workshop({ worker: false });
+    onTestFinished(() => workshop.dispose());
+    const misleading = [];
+    for (const [key, run] of Object.entries<LessonRun>(readLesson(scenario).runs))
+      for (const [i, { view = run.view }] of run.steps.entries()) {
+        if (view !== 'history') continue;
+        const [variant, rule] = key.split('/') as [string, Source['rule']];
+        const source = { scenario, variant: variant === 'main' ? undefined : variant, rule };
+        const cluster = await atLessonStep(source, i + 1);
+        if (cluster.frame().header.violations === 0) continue;
+        cluster.fork();
+        const { levels } = await workshop.checkRun(cluster.save());
+        if (levels[0]?.verdict === 'holds') misleading.push(`${key}, step ${i + 1}`);
+      }
+    expect(misleading).toEqual([]);
+  },
+);
 
 test('a step finds its script step by name, in the script of its own run', () => {
   const lessonAt = (line: unknown) => ({

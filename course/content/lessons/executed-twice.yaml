@@ -72,7 +72,7 @@ runs:
         server: 2
         claim: { type: all, conditions: [{ type: state, server: 2, key: x, value: €€ }, { type: operation, client: a, outcome: ok }, { type: violation, invariant: I30 }] }
         highlight: "S2#4 state sessions:S2 client:a"
-        view: history
+        main: logs
         en: "Entry 4 commits and is executed again: x = €€. The client gets one OK and has no reason to suspect anything."
         zh: 条目 4 提交后又执行了一遍，x = €€。客户端只收到一次成功，不会察觉任何异常。
       - at: { line: b-op-ok }
