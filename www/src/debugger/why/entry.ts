@@ -1,4 +1,4 @@
-// What has become of a log entry: it is committed, it waits, or it was overwritten.
+// What has become of a log entry: it is committed, it waits, it was overwritten, or it is lost.
 
 import { isRuleOn } from '../../analysis/cluster/majority.js';
 import { stateAt } from '../../analysis/events/step-events.js';
@@ -11,14 +11,13 @@ import { englishBlock, missingCopies } from '../../engine/wording/events.js';
 import type { Cluster, EventView } from '../../engine.js';
 import { eventOf } from '../source.js';
 import { type Answer, serverList } from './answer.js';
-import { findEntry } from './find-entry.js';
+import type { FoundEntry } from './find-entry.js';
 import { lastDeclined } from './last-declined.js';
 
 const titleOf = ({ index, term }: EntryId): string => `Entry ${index} of term ${term}`;
 
-export function answerForEntry(cluster: Cluster, index: number, term?: number): Answer {
-  const found = findEntry(cluster, index, term);
-  if ('commit' in found) return answerForCommit(`Entry ${index}`, found.commit);
+export function answerForEntry(cluster: Cluster, found: FoundEntry): Answer {
+  if ('commit' in found) return answerForCommit(`Entry ${found.index}`, found.commit);
   const { entry, server, step, origin } = found;
   const frame = cluster.frame();
   const leaders = leadersOf(frame).map(({ id }) => id);
@@ -28,9 +27,11 @@ export function answerForEntry(cluster: Cluster, index: number, term?: number): 
   const removal = leader !== undefined && leader === leaders[0] ? undefined : lastRemoval(cluster, entry);
 
   if (removal) return answerForRemoval(cluster, entry, removal, { holders, commit });
+  if (holders.length === 0) return answerForLoss(entry, origin, commit);
   if (commit) return answerForCommit(titleOf(entry), commit);
   const lastLeader = leader ?? cluster.lastEvents({ kinds: ['becomeLeader'] })[0]?.server;
-  const declined = lastLeader && holders.includes(lastLeader) ? lastDeclined(cluster, lastLeader, index) : undefined;
+  const declined =
+    lastLeader && holders.includes(lastLeader) ? lastDeclined(cluster, lastLeader, entry.index) : undefined;
   const sentences = [
     ...(leader ? describeWait(cluster, leader, entry) : [describeOrphan(cluster, entry, holders)]),
     ...(leader && leader !== leaders[0] ? [`S${leaders[0]} also leads, and does not have this entry.`] : []),
@@ -43,6 +44,15 @@ export function answerForEntry(cluster: Cluster, index: number, term?: number): 
 const answerForCommit = (title: string, event: EventView): Answer => ({
   sentences: [`${title} is committed: S${event.server} committed it at step ${event.step}.`],
   event,
+});
+
+const describeCommit = (commit: EventView | undefined): string[] =>
+  commit ? [`S${commit.server} committed it at step ${commit.step}.`] : [];
+
+/** For an entry that wipes or crashes have erased. Once every log has been wiped, it is unknown whether it was committed. */
+const answerForLoss = ({ index, term }: EntryId, origin: EventView, commit: EventView | undefined): Answer => ({
+  sentences: [`No server has entry ${index} of term ${term} any more.`, ...describeCommit(commit)],
+  event: commit ?? origin,
 });
 
 /** The latest event with which a server has removed the entry from its log, for a leader's entries or its snapshot. */
@@ -68,7 +78,7 @@ function answerForRemoval(
   const how = removal.kind === 'snapshotInstalled' ? ' with its snapshot' : '';
   const sentences = [
     `${titleOf(entry)} was overwritten: ${leader} replaced it on S${removal.server}${how} at step ${removal.step}.`,
-    ...(commit ? [`S${commit.server} committed it at step ${commit.step}.`] : []),
+    ...describeCommit(commit),
     ...(holders.length > 0 ? [`It is still on ${serverList(holders)}.`] : []),
   ];
   return { sentences, event: removal };
@@ -100,7 +110,5 @@ function describeWait(cluster: Cluster, leader: number, entry: EntryId): string[
 /** For an entry that no leader has. */
 function describeOrphan(cluster: Cluster, entry: EntryId, holders: number[]): string {
   const leader = leaderOf(cluster.frame());
-  const start = `${titleOf(entry)} is not committed`;
-  if (holders.length === 0) return `${start}, and no server has it any more.`;
-  return `${start}: it is on ${serverList(holders)}, but ${leader ? `not on the leader S${leader.id}` : 'no server leads'}.`;
+  return `${titleOf(entry)} is not committed: it is on ${serverList(holders)}, but ${leader ? `not on the leader S${leader.id}` : 'no server leads'}.`;
 }

@@ -1,7 +1,8 @@
 // Finds the log entry that an index, and perhaps a term, stands for.
 
-import { stateAt } from '../../analysis/events/step-events.js';
+import { eventsOfStep, stateAt } from '../../analysis/events/step-events.js';
 import { entryHistory, entryIn } from '../../analysis/logs/entry-history.js';
+import type { EntryId } from '../../analysis/logs/log-has.js';
 import { leaderOf } from '../../engine/frame.js';
 import { type Cluster, type EventView, type LogEntryView, RaftError } from '../../engine.js';
 import { serverList } from './answer.js';
@@ -16,11 +17,24 @@ interface Located {
 
 /** An entry that only snapshots still have, which means that it is committed. */
 interface Compacted {
+  index: number;
   commit: EventView;
 }
 
+export type FoundEntry = Located | Compacted;
+
+/** The entry that a request added at `step`. After a wipe, a later entry can have the same index and term. */
+export function findAppended(cluster: Cluster, { index, term }: EntryId, step: number): FoundEntry {
+  const origin = eventsOfStep(cluster, step).find(
+    ({ kind, data }) => kind === 'entriesAppended' && data.first <= index && index <= data.last,
+  );
+  const server = origin?.server;
+  const entry = server && entryIn(stateAt(cluster, step), server, index);
+  return entry ? { entry, server, step, origin } : findEntry(cluster, index, term);
+}
+
 /** Throws if there is no such entry, or if several fit. */
-export function findEntry(cluster: Cluster, index: number, term?: number): Located | Compacted {
+export function findEntry(cluster: Cluster, index: number, term?: number): FoundEntry {
   const frame = cluster.frame();
   const { step } = frame.header;
   const leader = leaderOf(frame)?.id;
@@ -36,7 +50,7 @@ export function findEntry(cluster: Cluster, index: number, term?: number): Locat
 
   if (term === undefined && !own) {
     const isCompacted = leader ? hasCompacted(leader) : copies.length === 0 && ids.some(hasCompacted);
-    if (commit && isCompacted) return { commit };
+    if (commit && isCompacted) return { index, commit };
     if (new Set(copies.map(({ entry }) => entry.term)).size > 1) throw ambiguous(index, copies);
   }
   const copy = own ?? fitting[0];
@@ -51,7 +65,7 @@ export function findEntry(cluster: Cluster, index: number, term?: number): Locat
     const entry = entryIn(stateAt(cluster, origin.step), origin.server, index);
     if (entry) return { entry, server: origin.server, step: origin.step, origin };
     // A sole voter may append, commit and compact an entry in one step.
-    if (commit) return { commit };
+    if (commit) return { index, commit };
   }
   throw missing(cluster, index, term, copies);
 }

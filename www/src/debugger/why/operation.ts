@@ -5,6 +5,7 @@ import { isWrite, Milestones } from '../../analysis/milestones/index.js';
 import type { Cluster, EventView } from '../../engine.js';
 import { type Answer, serverList } from './answer.js';
 import { answerForEntry } from './entry.js';
+import { findAppended } from './find-entry.js';
 
 type Called = Extract<EventView, { kind: 'called' }>;
 
@@ -16,8 +17,11 @@ export function answerForOperation(cluster: Cluster, called: Called): Answer {
   const milestones = new Milestones(cluster, called.step - 1);
   const ofOperation = ({ call }: { call: { id: number } }): boolean => call.id === operation;
   // Each retry of a write may add an entry.
-  const entry = milestones.of('committed').find(ofOperation) ?? milestones.of('appended').findLast(ofOperation);
-  if (entry) return answerForEntry(cluster, entry.index, entry.term);
+  const appends = milestones.of('appended').filter(ofOperation);
+  const committed = milestones.of('committed').find(ofOperation);
+  const append =
+    appends.find(({ index, term }) => index === committed?.index && term === committed.term) ?? appends.at(-1);
+  if (append) return answerForEntry(cluster, findAppended(cluster, append, append.step));
 
   const { events } = cluster.frame().header;
   const stages = cluster

@@ -2,11 +2,14 @@
 
 import { eventsOfStep } from '../../analysis/events/step-events.js';
 import * as is from '../../engine/arguments.js';
+import { stepOfSubmission } from '../../engine/waiting/submit.js';
 import { type ActOutcome, type Cluster, type EventView, RaftError } from '../../engine.js';
 import type { EventRef } from '../history.js';
 import { eventOf } from '../source.js';
 import type { Answer } from './answer.js';
+import { answerForChange } from './change.js';
 import { answerForEntry } from './entry.js';
+import { findAppended, findEntry } from './find-entry.js';
 import { answerForOperation } from './operation.js';
 
 /** The leader's log entry with this index, or with `term` the entry of that term. A row of `raft.log` works too. */
@@ -32,9 +35,15 @@ export function answerTo(cluster: Cluster, question: Question): Answer {
   if ('length' in question) return answerForRequest(cluster, requestAmong(cluster, question));
   if ('firstEvent' in question) return answerForRequest(cluster, requestOf(cluster, question));
   const term = question.term === undefined ? undefined : position(question.term, 'term');
-  if ('index' in question) return answerForEntry(cluster, position(question.index, 'index'), term);
+  if ('index' in question) {
+    const index = position(question.index, 'index');
+    const step = stepOfSubmission(cluster, question, 'question');
+    if (step === undefined || term === undefined) return answerForEntry(cluster, findEntry(cluster, index, term));
+    refuseLaterStep(cluster, step);
+    return answerForChange(cluster, findAppended(cluster, { index, term }, step));
+  }
   const { entry } = entryShape(question, 'question');
-  return answerForEntry(cluster, position(entry, 'entry'), term);
+  return answerForEntry(cluster, findEntry(cluster, position(entry, 'entry'), term));
 }
 
 /** The request among the events that an action of the console has returned. It is the first of them. */
@@ -69,12 +78,24 @@ const onAnotherBranch = (): RaftError =>
     'this request was made on another branch: go back to it, or ask about { entry: index }',
   );
 
+/** After a rewind, the run still has the later requests, but nothing has become of them yet. */
+function refuseLaterStep(cluster: Cluster, step: number): void {
+  if (step <= cluster.frame().header.step) return;
+  const problem = `this request is made at step ${step}, which is after the current step`;
+  throw new RaftError('invalidArgument', `${problem}: call raft.seek(${step}) first`);
+}
+
 /** Answers for the request or the entry that an action has led to. `acted` is the event of that action. */
 function answerForRequest(cluster: Cluster, acted: EventView): Answer {
+  refuseLaterStep(cluster, acted.step);
   const effects = eventsOfStep(cluster, acted.step).filter(({ cause }) => cause === acted.id);
   for (const event of effects) {
     if (event.kind === 'called') return answerForOperation(cluster, event);
-    if (event.kind === 'entriesAppended') return answerForEntry(cluster, event.data.last, event.data.term);
+    if (event.kind === 'entriesAppended')
+      return answerForChange(
+        cluster,
+        findAppended(cluster, { index: event.data.last, term: event.data.term }, event.step),
+      );
     if (event.kind === 'refused') return { sentences: [], event };
   }
   return { sentences: [], event: acted };

@@ -71,6 +71,35 @@ test('a stalled joint change says which majority lacks whom, however the entry i
   );
 });
 
+test('a joint change is not complete until its final configuration is committed', async () => {
+  using cluster = await Cluster.create({ servers: 3, spares: 2, seed: 4 });
+  const raft = attach(cluster);
+  raft.elect(1);
+  raft.run(200);
+  for (const addLearner of [4, 5]) cluster.waitFor(cluster.submit({ addLearner }));
+  const { step } = cluster.frame().header;
+  const change = { voters: [1, 4, 5], learners: [] };
+  const committed = 'Entry 4 of term 1 is committed: S1 committed it at step N.';
+  for (const request of [() => raft.changeMembership(change), () => cluster.submit(change)]) {
+    raft.seek(step);
+    const question = request();
+    cluster.waitFor({ type: 'committed', server: 1, index: 4 });
+    for (const server of [4, 5]) raft.crash(server);
+    raft.run(60);
+    await expect(ask(raft, question)).resolves.toContain(
+      `${committed} The change is not complete: the final configuration, entry 5, is not committed. S1 cannot commit entry 5 yet: it knows of 1 of the 2 copies needed; not acknowledged by S4, S5.`,
+    );
+    await expect(ask(raft, { entry: 4 })).resolves.toBe(committed);
+    raft.snapshot(1);
+    await expect(ask(raft, question)).resolves.toContain('entry 5, is not committed');
+    for (const server of [4, 5]) raft.restart(server);
+    raft.run(2000);
+    await expect(ask(raft, question)).resolves.toBe(committed);
+    for (const server of [1, 4, 5]) raft.snapshot(server);
+    await expect(ask(raft, question)).resolves.toBe(committed);
+  }
+});
+
 test('Figure 8 has an entry of an earlier term, which is then overwritten', async () => {
   const json = readFileSync(new URL('../../../../scenarios/figure-8.json', import.meta.url), 'utf8');
   using cluster = await Cluster.fromScenario(json);
@@ -123,6 +152,45 @@ test("a deposed leader's write waits, until the new leader's snapshot replaces i
   );
 });
 
+test.for([
+  { wiped: [1, 2], answer: 'No server has entry 2 of term 1 any more. S1 committed it at step N.' },
+  { wiped: [1, 2, 3], answer: 'No server has entry 2 of term 1 any more.' },
+])('after $wiped are wiped, a write is gone, even if a new entry has its index and term', async ({ wiped, answer }) => {
+  const { cluster, raft } = await played('servers 3; elect S1; crash S3');
+  const { step } = cluster.frame().header;
+  for (const request of [() => raft.write('x', 1), () => cluster.propose(1, 'x=1'), () => cluster.submit('x=1')]) {
+    raft.seek(step);
+    const question = request();
+    raft.run(200);
+    for (const server of wiped) cluster.act({ type: 'wipe', server });
+    await expect(ask(raft, question)).resolves.toBe(answer);
+    // A heartbeat that is still in flight would bring back the old term.
+    raft.run(100);
+    for (const server of [1, 2]) raft.restart(server);
+    raft.elect(1);
+    raft.run(100);
+    const next = cluster.submit('y=2');
+    raft.run(100);
+    expect(next).toEqual({ index: 2, term: 1 });
+    await expect(ask(raft, question)).resolves.toBe(answer);
+  }
+});
+
+test('after a rewind, a later request is an error that names its step', async () => {
+  const { cluster, raft } = await played('servers 3; elect S1');
+  const { step } = cluster.frame().header;
+  const requests = [raft.write('x', 1), raft.read('x'), cluster.propose(1, 'y=1'), cluster.submit('z=1')];
+  raft.run(200);
+  for (const [i, request] of requests.entries()) {
+    raft.seek(step + i);
+    const remedy = `after the current step: call raft.seek(${step + i + 1}) first`;
+    expect(() => raft.why(request)).toThrow(remedy);
+    await expect(raft.stepInto(request)).rejects.toThrow(remedy);
+    raft.seek(step + i + 1);
+    expect(raft.why(request)).not.toHaveLength(0);
+  }
+});
+
 test('a read says what it waits for, and how it has ended', async () => {
   const { raft } = await played('servers 3; elect S1; write x = 1');
   raft.manual(true);
@@ -148,6 +216,7 @@ test('a wrong question is an error that says what to ask', async () => {
   const { cluster, raft } = await played('servers 3; elect S1');
   const { step } = cluster.frame().header;
   const abandoned = [cluster.propose(1, 'x=1'), raft.write('x', 2)];
+  const submission = cluster.submit('x=3');
   raft.seek(step);
   cluster.propose(1, 'y=1');
   raft.write('y', 2);
@@ -160,6 +229,7 @@ test('a wrong question is an error that says what to ask', async () => {
     [{ entri: 1 }, 'raft.why({ entry: 8 })'],
     [[], 'no event to explain'],
     [raft.run(100), 'not those of one request'],
+    [submission, 'the current branch does not have that request'],
     ...abandoned.map((one): [unknown, string] => [one, 'made on another branch']),
   ];
   for (const [question, message] of errors) {

@@ -49,11 +49,17 @@ const origins = new WeakMap<object, { cluster: Cluster; branch: number; step: nu
 export function checkedSubmission(cluster: Cluster, value: unknown, path: string): Submission {
   if ('firstEvent' in Object(value)) throw waitingError('outcomeAsGoal', {}, { path });
   const checked = submission(value, path);
-  const origin = origins.get(value as object);
-  if (origin?.cluster !== cluster) return checked;
+  stepOfSubmission(cluster, value as Submission, path);
+  return checked;
+}
+
+/** The step at which `submit` returned this very object, or `undefined` for any other. Throws if the current branch lacks that step. */
+export function stepOfSubmission(cluster: Cluster, value: { index: number }, path: string): number | undefined {
+  const origin = origins.get(value);
+  if (origin?.cluster !== cluster) return undefined;
   const way = ancestry(cluster.branches(), cluster.frame().header.branch);
-  if (way.some(({ branch, upTo }) => branch === origin.branch && origin.step <= upTo)) return checked;
-  throw waitingError('submissionOfOtherBranch', { index: checked.index, branch: origin.branch }, { path });
+  if (way.some(({ branch, upTo }) => branch === origin.branch && origin.step <= upTo)) return origin.step;
+  throw waitingError('submissionOfOtherBranch', { index: value.index, branch: origin.branch }, { path });
 }
 
 export function submit(cluster: Cluster, request: string | Membership): Submission {
