@@ -103,10 +103,10 @@ test.for([
   expect(said(store)).toContain(sentence);
 });
 
-test('a snapshot with nothing new to compact says so, and what to do', async () => {
+test('a snapshot with nothing new to compact says so', async () => {
   const store = await open();
   make(store, snapshot(0), snapshot(0));
-  expect(store.state.notice.text).toBe('S1 has nothing new to put into a snapshot. Write something first.');
+  expect(store.state.notice.text).toBe('S1 has no newly applied entries to put into a snapshot.');
   make(store, write('1'), snapshot(0));
   expect([store.state.notice.text, said(store)]).toEqual([
     '',
@@ -181,4 +181,13 @@ test('the steps tell the start, the middle and the end of a restore, and Next ch
     ]
   `);
   expect(lastChange(run, 0, events)?.kind).toBe('restored');
+});
+
+test('a write that is not applied yet gives a snapshot nothing new, and the notice names that reason', async () => {
+  const store = await open();
+  make(store, snapshot(0), { type: 'crash', server: 2 }, { type: 'crash', server: 3 }, write('1'), snapshot(0));
+  const { lastIndex, lastApplied } = runOf(store).frame().servers[0] ?? {};
+  expect(lastIndex).toBeGreaterThan(lastApplied as number);
+  expect(store.state.notice.text).toBe('S1 has no newly applied entries to put into a snapshot.');
+  expect(zh.toolbar.nothingToCompact('S1')).toBe('S1 没有新应用的条目可以写入快照。');
 });

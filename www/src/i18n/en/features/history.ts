@@ -59,7 +59,7 @@ export const history = {
   summary: { holds: 'Linearizable.', violated: 'Not linearizable.', exhausted: 'Linearizability is undecided.' },
   checked: ({ operations, keys, failed, unknown }: HistoryReport): string =>
     `Checked ${count(operations, 'operation')} on ${count(keys, 'key')} (${decimal(failed)} failed, ${decimal(unknown)} unknown).`,
-  dots: 'The numbered dots show the longest legal order.',
+  dots: 'The dots show the longest legal order.',
   outdated: 'The history has grown since this check.',
   failed: (why: string): string => `The check failed: ${why}`,
   firstError: 'First error',

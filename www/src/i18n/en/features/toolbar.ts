@@ -67,8 +67,7 @@ export const toolbar = {
   clusterSize: (servers: number): string => (servers === 1 ? '1 server' : `${servers} servers`),
   snapshot: 'Snapshot',
   snapshotHint: 'The leader takes a snapshot and compacts its log',
-  nothingToCompact: (server: string): string =>
-    `${server} has nothing new to put into a snapshot. Write something first.`,
+  nothingToCompact: (server: string): string => `${server} has no newly applied entries to put into a snapshot.`,
   membership: 'Membership',
   membershipHint:
     'Tick the voters of the new configuration. New servers first catch up as learners; then the cluster changes through joint consensus.',

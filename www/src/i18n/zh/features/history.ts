@@ -45,7 +45,7 @@ export const history: PanelWords['history'] = {
   summary: { holds: '满足线性一致性。', violated: '不满足线性一致性。', exhausted: '未能判定是否满足线性一致性。' },
   checked: ({ operations, keys, failed, unknown }) =>
     `已检查 ${decimal(keys)} 个键上的 ${decimal(operations)} 个操作（${decimal(failed)} 个失败，${decimal(unknown)} 个结果未知）。`,
-  dots: '带编号的圆点表示最长的合法操作顺序。',
+  dots: '圆点表示最长的合法操作顺序。',
   outdated: '检查之后历史又有更新。',
   failed: (why) => `检查失败：${why}`,
   firstError: '第一个错误',

@@ -61,7 +61,7 @@ export const toolbar: Strings['toolbar'] = {
   clusterSize: (servers) => `${servers} 个节点`,
   snapshot: '快照',
   snapshotHint: 'Leader 生成快照并压缩日志',
-  nothingToCompact: (server) => `${server} 没有可压缩进快照的新条目，请先写入一次。`,
+  nothingToCompact: (server) => `${server} 没有新应用的条目可以写入快照。`,
   membership: '成员变更',
   membershipHint: '勾选新配置的投票成员。新节点先作为 Learner 追赶日志，随后集群通过联合共识完成变更。',
   directMembershipHint: '勾选新配置的投票成员。“新节点追上日志后才投票”已关闭，新节点会立即获得投票权。',
