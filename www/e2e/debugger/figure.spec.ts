@@ -144,14 +144,44 @@ test('a reader who is offline is told to check the connection', async () => {
 test('each run of a comparison has its own button', { tags: 'chromium' }, async () => {
   const { page, first } = await openPost([REJOIN]);
   const buttonOf = (run: string) => first.getByRole('button', { name: `Debug: ${run}` });
-  await expect(stopAfter(page, buttonOf('Off'), '[self.id, self.role().is_leader()]')).resolves.toEqual({
+  await expect(stopAfter(page, buttonOf('rule off'), '[self.id, self.role().is_leader()]')).resolves.toEqual({
     ...sourceOf('higherTerm'),
     value: [1, true],
   });
   await first.getByText('The debugger stopped at S1:').waitFor();
   await expect(page.evaluate('raft.inspect(1).role')).resolves.toBe('follower');
-  await buttonOf('On').click();
+  await buttonOf('rule on').click();
   await expect.poll(() => page.evaluate('raft.inspect(1).role')).toBe('leader');
+});
+
+test.for([
+  ['en', 'a stepper', '> One.; wait 1s; > Two.; wait 1s; > Three.'],
+  ['zh', 'a stepper', '> One.; wait 1s; > Two.; wait 1s; > Three.'],
+  ['en', 'a timeline', '> One.'],
+] as const)('in %s, the two buttons of a comparison fit beside %s at every width', async ([language, _, captions]) => {
+  const host = await startStaticHost();
+  const source = `debug; servers 3; compare pre-vote; elect S1; ${captions}`.replaceAll('; ', '\n');
+  const script = '<script type="module" src="raft-playground.js"></script>';
+  const figure = `<raft-playground source="${source}"></raft-playground>`;
+  await writeFile(join(host.folder, 'mine.html'), `<!doctype html><html lang="${language}">${script}${figure}`);
+  const { page, first } = await open(`${host.url}mine.html`);
+  const controls = first.locator('.figure-controls');
+  await controls.locator('.open').waitFor();
+  await expect.poll(() => controls.locator('[data-do="debug"]').count()).toBe(2);
+  const cramped = () =>
+    controls.evaluate((row) => {
+      const boxes = [...row.querySelectorAll(':scope > :is(button, a), .story-track, .stepper')]
+        .filter((one) => one.checkVisibility())
+        .map((one) => ({ one, box: one.getBoundingClientRect() }));
+      return boxes.flatMap(({ one, box }, i) => {
+        const limit = boxes[i + 1]?.box.left ?? row.getBoundingClientRect().right;
+        return box.right > limit + 1 || (one.matches('.story-track') && box.width < 48) ? one.className : [];
+      });
+    });
+  for (const width of [340, 390, 580, 640, 700, 800]) {
+    await page.setViewportSize({ width, height: 1400 });
+    await expect.poll(cramped, { message: `at ${width} px` }).toEqual([]);
+  }
 });
 
 test.for([
