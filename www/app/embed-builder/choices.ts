@@ -111,6 +111,10 @@ const shownOptions = (choices: Choices, example: string): Attributes => ({
 export const chosenClusterView = (choices: Choices, example: string): ClusterView | undefined =>
   clusterViewOf(shownOptions(choices, example));
 
+/** Whether History can be chosen. A playable figure needs the ring or the rows, which History would replace. */
+export const offersHistory = (choices: Choices, example: string): boolean =>
+  shownOptions(choices, example).allow === undefined || chosenClusterView(choices, example) === 'history';
+
 /** The user has chosen Rows, Ring or History. A text gets the choice as its `show` line, unless it is JSON or a link. */
 export function chooseClusterView(choices: Choices, view: ClusterView, example: string): Partial<Choices> {
   const options = withClusterView(shownOptions(choices, example), view);

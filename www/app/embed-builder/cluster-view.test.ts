@@ -5,7 +5,15 @@ import type { Cluster } from '../../src/engine.js';
 import { embedPageUrl, suitsRows } from '../../src/store/sharing/embedding.js';
 import { randomId } from '../../src/util/random-id.js';
 import { stage } from '../../testing/staged-posts.js';
-import { addressOf, type Choices, choicesFor, chooseClusterView, chosenClusterView, withCaptions } from './choices.js';
+import {
+  addressOf,
+  type Choices,
+  choicesFor,
+  chooseClusterView,
+  chosenClusterView,
+  offersHistory,
+  withCaptions,
+} from './choices.js';
 import { withView } from './options.js';
 import { snippet } from './snippets.js';
 
@@ -66,6 +74,16 @@ test.each([
   const choices = { ...at({ script }), ...chooseClusterView(at({ script }), view, '') };
   expect(choices.text).toBe(text);
   expect(chosenClusterView(choices, '')).toBe(view);
+});
+
+test.each([
+  [{ script: 'elect S1' }, true],
+  [{ script: 'allow crash\nelect S1' }, false],
+  [{ script: 'elect S1\nbutton "Crash": crash S1' }, false],
+  [{ scenario: 'figure-8', allow: '' }, false],
+  [{ script: 'show history caption\nallow crash' }, true],
+])('History is offered unless it would replace the view that a playable figure needs: %j', (options, isOffered) => {
+  expect(offersHistory(at(options), '')).toBe(isOffered);
 });
 
 test('JSON gets no line', () => {

@@ -1,25 +1,27 @@
 // The form controls of the builder.
 
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 
 /** Nothing runs until typing has paused for this long. */
 export const TYPING_MS = 350;
 
-/** Radio buttons that look like one row of buttons. `labels` is by value. */
+/** Radio buttons that look like one row of buttons. `labels` is by value, and so is `refusals`, which says why a button is disabled. */
 export function segmented<T extends string>(
   name: string,
   legend: string,
   labels: Record<T, string>,
   value: T | undefined,
   onChange: (value: T) => void,
+  refusals: Partial<Record<T, string>> = {},
 ): TemplateResult {
   return html`
     <div class="segmented" role="radiogroup" aria-label=${legend}>
       ${(Object.keys(labels) as T[]).map(
         (key) => html`
           <label>
-            <input type="radio" name=${name} value=${key} .checked=${live(key === value)} @change=${() => onChange(key)} />
+            <input type="radio" name=${name} value=${key} .checked=${live(key === value)}
+              ?disabled=${key in refusals} title=${refusals[key] ?? nothing} @change=${() => onChange(key)} />
             <span>${labels[key]}</span>
           </label>`,
       )}

@@ -20,6 +20,7 @@ import {
   chooseClusterView,
   chosenClusterView,
   figureOf,
+  offersHistory,
   sandboxAddress,
   withCaptions,
 } from './choices.js';
@@ -235,6 +236,7 @@ function draw(): void {
     { rows, ring, history: t.view.history },
     chosenClusterView(choices, firstExample()),
     chooseView,
+    offersHistory(choices, firstExample()) ? {} : { history: t.allowRefusal.allowNeedsView },
   );
   const editRun = { address, prepare: prepareEditRun };
   render(
