@@ -1,6 +1,7 @@
 // Clients' requests: which entry each write became, how each read was served, and what the client was told.
 
 import type { Run } from '../../engine/run.js';
+import { READ_ABORTS } from '../clients/read-aborts.js';
 import { stateAt } from '../events/step-events.js';
 import type { OperationView } from '../index.js';
 import { entryIn } from '../logs/entry-history.js';
@@ -18,9 +19,6 @@ interface Request {
 }
 
 type Refused = NonNullable<Reply['refusal']> & { event: number; server: number };
-
-/** A server gives these reasons when it drops the reads that it had accepted. */
-const READ_ABORTS: readonly Refused['why'][] = ['leadershipLost', 'leaderChanged', 'readExpired'];
 
 export const isWrite = ({ kind }: Pick<Call, 'kind'>): boolean => kind !== 'get' && kind !== 'sync';
 export const hasLeases = ({ experiment }: Run): boolean => experiment.cluster.options?.leaseDriftPermille !== undefined;

@@ -324,6 +324,8 @@ test('a picture between two captions has the earlier one only once', async () =>
 test.each([
   ['ends at the last caption', '', false],
   ['goes on if the script acts after the last caption', '; crash S2', true],
+  ['goes on if the script waits after the last caption', '; wait for apply on all', true],
+  ['goes on after a short wait', '; wait 5ms', true],
 ])('the diagram %s', async (_, more, goesOn) => {
   const { attributes, recording } = await figureOf(`${LED}; write x = 1 nowait; wait for AppendEntries; > Sent${more}`);
   const { run, story, ...scene } = stillAt({ attributes, recording }, undefined, 'en').still.scenes[0] as PosterMoment;
@@ -352,6 +354,27 @@ test('a retry has its own arrows, and each server tells what it did with the dup
 test('a retry that reaches no server has no arrow to that of the first attempt', async () => {
   const story = 'servers 3; elect S1; write x = 1 nowait; crash S1; crash S2; retry nowait; > End';
   expect((await about(story, /Client A/)).slice(-2)).toEqual(['Client A: put x = 1 (retry)', 'Client A: no reply']);
+});
+
+const SLOW_CLIENTS = 'cluster {"clients": {"latencyMs": [20, 20]}}';
+
+test.each([
+  ['that times out', 'elect S1; isolate S1; read x from S1', /^Client A: no reply$/],
+  ['that times out, with latency', `${SLOW_CLIENTS}; elect S1; isolate S1; read x from S1`, /^Client A: no reply$/],
+  [
+    'that times out while another request is refused',
+    'elect S1; isolate S1; read x from S1 nowait; write x = 1 to S2 as B; wait 2s',
+    /^Client A: no reply$/,
+  ],
+  ['without a leader', 'read x from S1', /^S1 → Client A: failed/],
+  ['without a leader, with latency', `${SLOW_CLIENTS}; read x from S1`, /^S1 → Client A: failed/],
+  [
+    'whose leader steps down',
+    'elect S1; isolate S1; elect S2; read x from S1 nowait; heal; wait 500ms',
+    /^S1 → Client A: failed/,
+  ],
+])('a read %s has a reply only if a server has sent one', async (_, lines, expected) => {
+  expect((await about(`servers 3; ${lines}; > End`, /Client A/)).at(-1)).toMatch(expected);
 });
 
 test('a lease has its start and its end, and a read the mode that it got', async () => {

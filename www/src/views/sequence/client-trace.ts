@@ -1,5 +1,6 @@
 // Reads the clients' part of a trace, step by step: each request and retry, what a read waits for, and each response.
 
+import { READ_ABORTS } from '../../analysis/clients/read-aborts.js';
 import { hasClientLatency, type Service, serviceOf } from '../../analysis/clients/read-service.js';
 import { type ReadWait, waitOf } from '../../analysis/clients/read-wait.js';
 import { recentOperations, staleFact } from '../../analysis/clients/requests.js';
@@ -24,6 +25,8 @@ interface Request extends About {
 interface Response extends About {
   kind: 'response';
   redirect?: number;
+  /** The client has given up, and no server has sent it a reply. */
+  isUnanswered?: boolean;
   isNotLeader?: boolean;
   isStale?: boolean;
   /** The read's mode allows a stale answer. */
@@ -45,6 +48,9 @@ interface Attempt {
   hasArrived: boolean;
   isRetry: boolean;
   request?: Request;
+  /** The event that last handed it to a server. A refusal names that event as its cause. */
+  event?: number;
+  isRefused?: boolean;
   waitsFor?: ReadWait['type'] | undefined;
 }
 
@@ -64,6 +70,9 @@ export interface ClientStep {
 
 /** A limit that no history reaches. */
 export const ALL = 1_000_000;
+
+/** The events that hand a request to a server. */
+const HANDOVERS: readonly EventView['kind'][] = ['called', 'asked', 'resent', 'redirected'];
 
 export class ClientTrace {
   readonly #attempts = new Map<number, Attempt>();
@@ -86,6 +95,7 @@ export class ClientTrace {
     while (this.#operations < state.frame().header.clients) ids.add(this.#operations++);
     for (const operation of operationsOf(ids, state)) {
       const attempt = this.#readRequest(operation, retries.get(operation.id), step, found);
+      readRefusal(operation, attempt, step.events);
       this.#readResponse(operation, attempt, step, found);
     }
     return found;
@@ -137,9 +147,25 @@ export class ClientTrace {
     if (attempt.server === null) found.requests.push({ ...at, kind: 'request', operation, server, isRetry });
     const isNotLeader = events.some(({ kind, data }) => kind === 'refused' && data.reason.type === 'notLeader');
     const { stale, isAllowed } = staleFact(operation, operation.kind === 'get' ? recentOperations(state) : [], state);
-    found.responses.push({ ...at, kind: 'response', operation, server, isNotLeader, isStale: stale, isAllowed });
+    // The history counts a read without an answer as failed, because it has changed nothing.
+    const isUnanswered =
+      operation.outcome === 'unknown' || (operation.outcome === 'fail' && !isWrite(operation) && !attempt.isRefused);
+    const result = { isUnanswered, isNotLeader, isStale: stale, isAllowed };
+    found.responses.push({ ...at, kind: 'response', operation, server, ...result });
     this.#attempts.delete(operation.id);
   }
+}
+
+/** Notes whether an attempt has been refused. With latency, its client learns of that only in a later step. */
+function readRefusal(operation: OperationView, attempt: Attempt, events: EventView[]): void {
+  const handover = eventsOf(operation, events).findLast(({ kind }) => HANDOVERS.includes(kind));
+  if (handover) Object.assign(attempt, { event: handover.id, isRefused: false });
+  attempt.isRefused ||= events.some(({ kind, data, server, cause }) => {
+    if (kind !== 'refused') return false;
+    if (READ_ABORTS.includes(data.reason.type)) return server === attempt.server;
+    // A recording without all events has no causes.
+    return cause === null ? handover !== undefined || operation.outcome !== null : cause === attempt.event;
+  });
 }
 
 const operationsOf = (ids: Iterable<number>, state: RunState): OperationView[] =>

@@ -93,7 +93,7 @@ export function clientText(item: ClientItem, t: CoreStrings): string {
   if (item.kind === 'wait')
     return item.wait.type === 'entry' ? words.waitsForEntry(item.wait.index) : words.waitsForCommit;
   if (item.redirect) return words.redirect(t.serverName(item.redirect));
-  if (outcome === null || outcome === 'unknown') return words.noReply;
+  if (item.isUnanswered) return words.noReply;
   const read = keyText(operation, t);
   const text = outcomeText({ operation, server, stale: Boolean(item.isStale), isAllowed: item.isAllowed }, read, t);
   return outcome === 'fail' && item.isNotLeader ? words.about(text, words.notLeader) : text;

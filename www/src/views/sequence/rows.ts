@@ -7,6 +7,7 @@ import { displayOf } from '../../scenario/presentation/display.js';
 import { hides } from '../../scenario/presentation/hide.js';
 import { captionHighlights, type Highlight, targetsOf } from '../../scenario/presentation/highlight.js';
 import { endOf, type Moment, type Position, type Story, startOf } from '../../scenario/presentation/story.js';
+import { END_MS } from '../../scenario/text-form/timing.js';
 import { clientWords } from '../shared/clients/words.js';
 import type { ClientItem } from './client-trace.js';
 import { addMessage, addNote, withoutRepeats } from './grouping.js';
@@ -49,15 +50,16 @@ export function traceOf({ run, story }: Pick<Context, 'run' | 'story'>): Trace {
 }
 
 /**
- * The last step that a story's diagram shows. After the last caption there is only routine traffic, so the diagram ends
- * there, unless the figure rests later, or the script or a reader acts again.
+ * The last step that a story's diagram shows. The compiler adds a pause to every text. If only that pause follows the last caption,
+ * the diagram ends at the caption, unless the figure rests later or a reader acts.
  */
 export function lastStepOf(run: Run, story: Story): number {
-  const end = endOf(story).step;
-  const last = story.stops.findLast(({ step }) => step > startOf(story).step)?.step ?? end;
-  const isRestLater = story.rest !== undefined && story.rest.step > last;
-  const actsLater = markersOf(run).some(({ event, step }) => event === 'acted' && last < step && step <= end);
-  return isRestLater || actsLater ? end : last;
+  const end = endOf(story);
+  const last = story.stops.findLast(({ step }) => step > startOf(story).step) ?? end;
+  const waitsLater = Math.round(end.timeMs - last.timeMs) !== END_MS;
+  const isRestLater = story.rest !== undefined && story.rest.step > last.step;
+  const actsLater = markersOf(run).some(({ event, step }) => event === 'acted' && last.step < step && step <= end.step);
+  return waitsLater || isRestLater || actsLater ? end.step : last.step;
 }
 
 /** The diagram of what `trace` has read, with these captions. */
@@ -205,7 +207,7 @@ function clientRow(item: ClientItem, t: CoreStrings): Row {
   const isReply = item.kind === 'response';
   const [text, remark] = [clientText(item, t), requestRemark(item, t)];
   if (item.kind === 'wait') return { step, timeMs, kind: 'note', text, actors: [server ?? client] };
-  if (server === null || (isReply && !item.redirect && outcome === 'unknown'))
+  if (server === null || (isReply && item.isUnanswered))
     return { step, timeMs, kind: 'note', text: remark ? `${text} (${remark})` : text, actors: [client] };
   const ends = isReply ? { from: server, to: client } : { from: client, to: server };
   const row = { ...messageRow({ step, timeMs }, text, { ...ends, fate: 'arrived', endStep: step }, isReply), remark };
