@@ -18,6 +18,7 @@ import { flagsHeight, placeFlags, placeTicks, type Tick } from './drawing/plan/a
 import { linearAxis } from './drawing/plan/axis.js';
 import { type Bar, barOf, type ClientRow, labelBeside } from './drawing/plan/bars.js';
 import { type Density, FLAT, gutterFor, HEIGHT, type Layout, type Surroundings, TALL } from './drawing/plan/layout.js';
+import { shortenerOf } from './drawing/short-texts.js';
 import type { ImportedHistory } from './imported.js';
 import { type Clump, draw, type Lane, MIN_WIDTH } from './lanes.js';
 import type { Points } from './points.js';
@@ -95,6 +96,7 @@ export function layoutOf(
     right,
     axis,
     density: DENSITY,
+    shorten: shortenerOf([]),
     barPx: (isTall ? TALL : FLAT).barPx,
     hasTerms: leaderships !== null,
   };
@@ -125,7 +127,7 @@ export function chartOf(scene: Scene): Chart {
   const bars = clients.flatMap((client) => client.bars);
   paintClientRows(middle, clients);
   for (const bar of bars) paintOpenEnd(middle, bar);
-  for (const bar of bars) paintMissed(middle, bar, bars);
+  paintMissed(middle, bars);
   if (flags.length <= MAX_FAULT_LINES) for (const flag of flags) paintFaultLine(middle, flag, 0, height);
   for (const bar of bars) paintBar(middle, bar);
   for (const clump of clumps) paintClump(middle, clump, clump.fromMs > scene.timeMs);
@@ -178,11 +180,13 @@ function placeClients(scene: Scene, layout: Layout, starts: readonly number[], {
   const first = Math.max(0, bisectLeft(starts, scroll.top - OVERSCAN_PX) - 1);
   const end = bisectLeft(starts, scroll.top + scroll.height + OVERSCAN_PX);
   const clumps: Chart['clumps'] = [];
+  const drawn = lanes.slice(first, end).map(({ rows }) => rows.map((row) => draw(row, span, right - left, whole)));
+  // Only the bars in view must differ, because a history can have very many operations.
+  layout.shorten = shortenerOf(drawn.flat(2).flatMap((item) => (item.kind === 'clump' ? [] : item.placed.op)));
   const clients = lanes.slice(first, end).map(({ client, rows }, i): ClientRow => {
     const top = starts[first + i] as number;
-    const bars = rows.flatMap((row, index) => {
+    const bars = (drawn[i] ?? []).flatMap((items, index) => {
       const y = top + index * (barPx + ROW_GAP_PX);
-      const items = draw(row, span, right - left, whole);
       let start = left;
       return items.flatMap((item, at) => {
         const limit = Math.min(right, left + (items[at + 1]?.x ?? Infinity));

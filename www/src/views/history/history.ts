@@ -102,7 +102,7 @@ export class HistoryView extends WideView {
     }
     if (state.markers !== this.#markers) {
       this.#markers = state.markers;
-      this.#faults = faultsIn(state.markers, this.t);
+      this.#faults = faultsIn(state, this.t);
     }
     const report = state.check.status === 'checked' ? state.check.report : null;
     const isNew = report !== this.#report;
@@ -459,11 +459,11 @@ export class HistoryView extends WideView {
 }
 
 /** The faults, repairs and violations of a run, in their order. */
-function faultsIn(markers: readonly Marker[], t: PanelStrings): Fault[] {
+function faultsIn({ markers, settings = {} }: HistoryState, t: PanelStrings): Fault[] {
   const violations = markers
     .filter(({ kind }) => kind === 'violation')
     .map(({ step, timeMs }) => ({ at: { step, timeMs }, text: wordsOf(t).violation, isRepair: false }));
-  return [...actionsIn(markers).flatMap((action) => faultOf(action, t) ?? []), ...violations].sort(
+  return [...actionsIn(markers, settings).flatMap((action) => faultOf(action, t) ?? []), ...violations].sort(
     (a, b) => a.at.step - b.at.step,
   );
 }

@@ -130,6 +130,7 @@ class HistoryPanel implements RunPanel, Resumable {
       endTimeMs,
       playing: store.state.playing,
       markers: store.summary.markers,
+      settings: run.experiment.cluster,
       check: branch === this.#checkedBranch ? this.#runCheck.state : { status: 'none' },
       tools: filePicker(root, t),
     });

@@ -8,13 +8,15 @@ import type { Plan } from './plan/plan.js';
 import { wordsOf } from './strings.js';
 import { verdictAt } from './verdict.js';
 
-/** The client, the request, its server and its answer, as far as they are known by `now`. */
+/** The client, the request, its server and its answer, as far as they are known by `now`. Keys and values are whole. */
 export function describeOperation(operation: Operation, now: Instant, t: CoreStrings): string {
   const words = wordsOf(t);
   const has = (at: Instant | null | undefined) => Boolean(at && compare(at, now) <= 0);
   const texts = shownAttempts(operation).flatMap((attempt) => {
     const known = has(attempt.arrived ?? attempt.from) ? attempt : { ...attempt, server: null, service: null };
-    return has(attempt.from) ? (labelsOf(operation, known, has(attempt.to), t)[0] ?? []) : [];
+    return has(attempt.from)
+      ? (labelsOf(operation, known, has(attempt.to), { t, shorten: (view) => view })[0] ?? [])
+      : [];
   });
   return words.about(operation.view.client, texts.filter(Boolean).join(words.comma));
 }

@@ -1,9 +1,10 @@
 // Reads the facts of a story by comparing each step with the one before, which works for an engine and for any recording.
 
-import { leaseEndMs, serviceOf } from '../../../analysis/clients/read-service.js';
+import { hasClientLatency, leaseEndMs, serviceOf } from '../../../analysis/clients/read-service.js';
+import { retriesIn } from '../../../analysis/clients/retries.js';
 import { isWrite, stalenessOf } from '../../../analysis/clients/stale-reads.js';
 import { markersOf } from '../../../analysis/events/marker-feed.js';
-import type { OperationView } from '../../../analysis/index.js';
+import type { EventView, OperationView } from '../../../analysis/index.js';
 import { ROLE, STATUS } from '../../../engine/frame.js';
 import { can, type Run, type RunState } from '../../../engine/run.js';
 import type { Position } from '../../../scenario/presentation/story.js';
@@ -21,8 +22,24 @@ import {
 } from './facts.js';
 
 /** Apart from a lease, a fact changes only in a step with one of these. */
-const EVENTS = [...LEADERSHIP_EVENTS, 'acted', 'called', 'asked', 'resent', 'redirected', 'returned'] as const;
+const EVENTS = [
+  ...LEADERSHIP_EVENTS,
+  'acted',
+  'called',
+  'asked',
+  'resent',
+  'redirected',
+  'refused',
+  'returned',
+] as const;
 const MAX_EVENTS = 1_000_000;
+
+interface Step {
+  state: RunState;
+  now: Instant;
+  /** Oldest first. */
+  events: EventView[];
+}
 
 /** Reads a story's facts. Each call reads only the steps that are new. The run must stay on one branch. */
 export class StoryReader {
@@ -51,7 +68,7 @@ export class StoryReader {
 
   #readSteps(end: Position): void {
     const run = this.#run;
-    this.#actions = actionsIn(markersOf(run)).filter(({ at }) => at.step <= end.step);
+    this.#actions = actionsIn(markersOf(run), run.experiment.cluster).filter(({ at }) => at.step <= end.step);
     const retries = Map.groupBy(
       this.#actions.flatMap(({ at, action }) => (action.type === 'clientRetry' ? { at, client: action.client } : [])),
       ({ at }) => at.step,
@@ -64,7 +81,7 @@ export class StoryReader {
     // Reading a state is expensive, so steps without a relevant event are skipped, unless the run has leases or no events.
     const readsEachStep = !can(run, 'events') || run.experiment.cluster.options?.leaseDriftPermille !== undefined;
     for (let step = this.step + 1; step <= end.step; step++) {
-      const own = eventsAt.get(step) ?? [];
+      const own = eventsAt.get(step)?.toSorted((a, b) => a.id - b.id) ?? [];
       if (own.length === 0 && step > 0 && !readsEachStep) continue;
       const state = run.at(step);
       const { timeMs, clients } = state.frame().header;
@@ -80,7 +97,7 @@ export class StoryReader {
       const known = [...changed].filter((id) => id < this.#views.length);
       const added = clients > this.#views.length ? state.history({ since: this.#views.length }) : [];
       const views = [...known.flatMap((since) => state.history({ since, limit: 1 })), ...added];
-      const ended = views.filter((view) => this.#update(view, state, now, resent.includes(view.id)));
+      const ended = views.filter((view) => this.#update(view, { state, now, events: own }, resent.includes(view.id)));
       for (const view of ended) (this.#operations[view.id] as Operation).stale = stalenessOf(view, this.#views, state);
     }
     this.#markSecondExecutions(violations);
@@ -105,7 +122,8 @@ export class StoryReader {
    * Updates an operation's attempts, and returns whether one has ended. A retry overwrites the outcome and the server of its operation,
    * so attempts show only as changes.
    */
-  #update(view: OperationView, state: RunState, now: Instant, isResent: boolean): boolean {
+  #update(view: OperationView, step: Step, isResent: boolean): boolean {
+    const { state, now } = step;
     const from = { ...now, timeMs: view.calledMs };
     const operation: Operation = this.#operations[view.id] ?? { view, attempts: [], from, to: null, stale: null };
     let attempt = operation.attempts.at(-1);
@@ -115,12 +133,14 @@ export class StoryReader {
       operation.attempts.push(attempt);
     }
     if (attempt.to) return false;
-    // During a retry, an operation keeps the server of the attempt before until another one accepts it.
+    // During a retry, an operation keeps the server of the attempt before until another one accepts it. So only the events tell
+    // that a retry has reached the same leader again.
     const isOwn = operation.attempts.length === 1 || view.server !== operation.view.server || view.outcome === 'ok';
-    if (isOwn && view.server !== null && view.server !== attempt.server) {
-      const term = this.#leaders.of(view.server)?.term ?? null;
-      const service = can(this.#run, 'raft') ? serviceOf(view, state) : null;
-      Object.assign(attempt, { server: view.server, arrived: now, term, service });
+    const server = isOwn ? view.server : (this.#leaders.of(serverReached(view, step, isResent))?.server ?? null);
+    if (server !== null && server !== attempt.server) {
+      const term = this.#leaders.of(server)?.term ?? null;
+      const service = can(this.#run, 'raft') ? serviceOf({ ...view, server }, state) : null;
+      Object.assign(attempt, { server, arrived: now, term, service });
     }
     if (view.returnedMs !== null) {
       attempt.to = { step: now.step, timeMs: view.returnedMs, isLate: attempt.from.step === now.step };
@@ -133,13 +153,20 @@ export class StoryReader {
   }
 }
 
+/** The server that the retry of an operation reaches in this step, if any. */
+function serverReached(view: OperationView, { state, events }: Step, isResent: boolean): number | null {
+  const arrival = events.findLast(({ kind, data }) => kind === 'asked' && data.operation === view.id);
+  if (arrival || !isResent || hasClientLatency(state)) return arrival?.server ?? null;
+  return retriesIn(events, [view], state).get(view.id)?.server ?? null;
+}
+
 /** Follows who leads, and who holds a lease. */
 class Leaders {
   readonly all: Leadership[] = [];
   /** When each valid lease ends unless it is renewed. That is between two steps. */
   readonly #deadlines = new Map<Leadership, Instant>();
 
-  of(server: number): Leadership | undefined {
+  of(server: number | null): Leadership | undefined {
     return this.all.findLast((one) => one.server === server && !one.to);
   }
 

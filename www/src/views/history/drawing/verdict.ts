@@ -1,7 +1,7 @@
 // What a story's history claims at an instant. Only the checker calls it linearizable; a stale read is enough to refute that.
 
 import type { Colour } from '../../../ui/graphics/palette.js';
-import { shorten } from '../../../util/shorten.js';
+import { MAX_LENGTH, shorten } from '../../../util/shorten.js';
 import { staleColour } from '../../shared/clients/colours.js';
 import { compare, type Instant, type Operation } from './facts.js';
 import type { Plan } from './plan/plan.js';
@@ -28,7 +28,7 @@ export function verdictAt({ facts, check, values, layout }: Plan, now: Instant):
   // A second execution takes precedence: the answers may be linearizable or allowed, but saying only that would hide the damage.
   const repeated = facts.operations.find(({ ranTwice }) => ranTwice && compare(ranTwice, now) <= 0);
   if (repeated) {
-    const key = shorten(repeated.view.key);
+    const key = layout.shorten(repeated.view, MAX_LENGTH).key;
     const reasons = [...(isLinearizable ? [words.byUnnoticedRetry(key)] : []), words.byRetry(key)];
     return { text: words.executedTwice, reasons, colour: 'danger' };
   }

@@ -34,7 +34,7 @@ const zh: ClientWords = {
     unconfirmed: '未经确认',
   },
   lease: '租约',
-  leaseEnds: '租约到期',
+  leaseEnds: '租约结束',
   clockRate: (server, percent) => `${server} 时钟速率 ${percent}%`,
   clock: (percent) => `时钟速率 ${percent}%`,
   retry: '重试',

@@ -6,7 +6,7 @@ import { hasClient } from '../../../../scenario/presentation/highlight.js';
 import { abridged } from '../../../../ui/graphics/abridge.js';
 import { box, n } from '../../../../ui/graphics/marks.js';
 import { type Attempt, newAttempt } from '../facts.js';
-import { type Bar, type ClientRow, labelsIn, type Part } from '../plan/bars.js';
+import { type Bar, type ClientRow, labelsIn } from '../plan/bars.js';
 import { ICON_PX, isNarrow, NAME_FONT, SMALL_FONT, TALL } from '../plan/layout.js';
 import { type Canvas, HIGHLIGHT, type Paint, RADIUS } from './canvas.js';
 
@@ -43,25 +43,27 @@ export function paintClientRows(
   }
 }
 
-/** Continues the bar of an unanswered attempt in dashes, since it may still take effect: up to its retry, or at least past its dot. */
+/** Continues the bar of each unanswered attempt in dashes, since it may still take effect: up to its retry, or at least past its dot. */
 export function paintOpenEnd(canvas: Canvas, { operation, parts, y, limit }: Bar, dotX = 0): void {
   const { barPx, right } = canvas.layout;
-  const [first, retry] = parts as [Part, Part?];
-  if (!(first.attempt.outcome === 'unknown' || retry) || !canvas.has(first.attempt.to)) return;
-  const end = retry?.left ?? (limit < right ? limit - 10 : limit);
-  const isRetried = retry && canvas.has(retry.attempt.from);
-  const to = isRetried
-    ? Math.min(retry.left + RADIUS, retry.right)
-    : Math.min(right, Math.max(dotX + 8, Math.min(Math.max(first.right + TAIL_PX, canvas.nowX), end)));
-  const [tint, middle] = [tintOf(canvas, first.attempt), y + barPx / 2];
-  canvas.line(first.right, to, middle, { stroke: 'surface', strokeWidth: 4 });
-  canvas.line(first.right, to, middle, { stroke: tint ?? 'sunken', strokeOpacity: 0.35, strokeWidth: barPx - 1 });
-  for (const edge of [y + 0.5, y + barPx - 0.5])
-    canvas.line(first.right, to, edge, { stroke: tint ? `${tint}-edge` : 'line-strong', dash: OPEN_DASH });
-  const { length } = operation.attempts;
-  const text = length > 2 ? canvas.words.sentTimes(length) : canvas.words.sameRequest;
-  if (isRetried && canvas.px(text) + 8 < retry.left - first.right)
-    canvas.text(text, (first.right + retry.left) / 2, middle, { anchor: 'middle' });
+  for (const [i, { attempt, right: from }] of parts.entries()) {
+    const retry = parts[i + 1];
+    if (!(attempt.outcome === 'unknown' || retry) || !canvas.has(attempt.to)) continue;
+    const end = retry?.left ?? (limit < right ? limit - 10 : limit);
+    const isRetried = retry && canvas.has(retry.attempt.from);
+    const to = isRetried
+      ? Math.min(retry.left + RADIUS, retry.right)
+      : Math.min(right, Math.max(dotX + 8, Math.min(Math.max(from + TAIL_PX, canvas.nowX), end)));
+    const [tint, middle] = [tintOf(canvas, attempt), y + barPx / 2];
+    canvas.line(from, to, middle, { stroke: 'surface', strokeWidth: 4 });
+    canvas.line(from, to, middle, { stroke: tint ?? 'sunken', strokeOpacity: 0.35, strokeWidth: barPx - 1 });
+    for (const edge of [y + 0.5, y + barPx - 0.5])
+      canvas.line(from, to, edge, { stroke: tint ? `${tint}-edge` : 'line-strong', dash: OPEN_DASH });
+    const { length } = operation.attempts;
+    const text = length > 2 ? canvas.words.sentTimes(length) : canvas.words.sameRequest;
+    if (isRetried && canvas.px(text) + 8 < retry.left - from)
+      canvas.text(text, (from + retry.left) / 2, middle, { anchor: 'middle' });
+  }
 }
 
 export function paintBar(canvas: Canvas, bar: Bar): void {
@@ -117,8 +119,14 @@ function paintOf(canvas: Canvas, { operation, alarm }: Bar, attempt: Attempt): P
   return isWrite(operation.view) ? { fill: tint ?? 'sunken', stroke, strokeOpacity: 0.7 } : { fill: 'surface', stroke };
 }
 
+/** The arrows to all stale reads. Those from one write share their start, so the shortest is on top and keeps its whole colour. */
+export function paintMissed(canvas: Canvas, bars: readonly Bar[]): void {
+  const reads = bars.filter(({ operation }) => operation.stale).sort((a, b) => b.left - a.left);
+  for (const read of reads) paintArrow(canvas, read, bars);
+}
+
 /** An arrow from the end of a write to the stale read that missed it, if both are among `bars`. */
-export function paintMissed(canvas: Canvas, read: Bar, bars: readonly Bar[]): void {
+function paintArrow(canvas: Canvas, read: Bar, bars: readonly Bar[]): void {
   const { stale, to } = read.operation;
   const write = stale && bars.find(({ operation }) => operation.view.id === stale.missed.id);
   if (!write || !read.alarm || !canvas.has(to)) return;

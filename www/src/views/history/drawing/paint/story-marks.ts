@@ -24,7 +24,7 @@ export function paintStory(canvas: Canvas, plan: Plan): void {
   paintLeaders(canvas, leaders);
   for (const bar of bars) paintOpenEnd(canvas, bar, dots.find((dot) => dot.bar === bar)?.x);
   for (const lane of values) paintValues(canvas, lane, bars);
-  for (const bar of bars) paintMissed(canvas, bar, bars);
+  paintMissed(canvas, bars);
   for (const { at, x, top } of ticks ?? [])
     if (canvas.has(at) && !flags.some((flag) => flag.x === x))
       canvas.upright(x, top, axisY, { stroke: 'line-strong', strokeOpacity: 0.35 });

@@ -46,8 +46,9 @@ export function paintValues(canvas: Canvas, { key, y, dots }: Plan['values'][num
     ...shown.filter(({ value }, i) => value !== (shown[i - 1]?.value ?? null)),
     ...repeats.map((bar) => secondExecution(bar, shown)),
   ].sort((a, b) => a.x - b.x);
+  const keys = [...new Set(bars.map(({ operation }) => operation.view.key))];
   const fits = (name: string) => canvas.px(name) < Math.max(left, dots[0]?.x ?? 0) - 6;
-  canvas.text(canvas.words.valueOf(key).find(fits) ?? abridged(key, fits), 0, middle);
+  canvas.text(canvas.words.valueOf(key).find(fits) ?? abridged(key, fits, keys), 0, middle);
   for (const { x, bar } of shown)
     canvas.upright(x, bar.y + barPx, y, isWrite(bar.operation.view) ? WRITE_DROP : READ_DROP);
   for (const [i, { x, value, bar }] of changes.entries()) {
@@ -61,8 +62,8 @@ export function paintValues(canvas: Canvas, { key, y, dots }: Plan['values'][num
     if (value === undefined) continue;
     canvas.line(x, to, middle, { stroke: ink, strokeOpacity: 0.07, strokeWidth: HEIGHT.value });
     const spare = (text: string) => to - x - measure(text, NAME_FONT);
-    const others = changes.map((other) => valueText(other.value ?? null));
-    const text = abridged(valueText(value), (part) => spare(part) >= 4, others);
+    const others = changes.map((other) => valueText(other.value ?? null, Infinity));
+    const text = abridged(valueText(value, Infinity), (part) => spare(part) >= 4, others);
     if (spare(text) >= 4) canvas.text(text, x + Math.min(6, spare(text) / 2), middle, { size: NAME_FONT, fill: ink });
   }
 }

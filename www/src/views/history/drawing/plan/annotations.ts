@@ -57,8 +57,11 @@ export function placeFlags(faults: readonly Fault[], rows: number, { axis, measu
     const uncrossed = free.filter(({ left, row }) =>
       flags.every((other) => (other.row >= row ? !covers(left, px, other.x) : !covers(other.left, other.px, x))),
     );
+    const laterLines = (left: number) => lines.slice(i + 1).filter((line) => covers(left, px, line)).length;
     const place =
-      uncrossed.find(({ left }) => !lines.slice(i + 1).some((line) => covers(left, px, line))) ??
+      uncrossed.find(({ left }) => laterLines(left) === 0) ??
+      // Leaves the lower rows to the later faults, so that their lines begin below this text.
+      uncrossed.find(({ left, row }) => laterLines(left) <= row) ??
       uncrossed[0] ??
       (rows > 1 ? free[0] : undefined);
     flags.push({ ...fault, text, x, px, ...(place ?? { left: x, row: 0, px: 0 }) });

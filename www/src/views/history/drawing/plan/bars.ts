@@ -46,13 +46,13 @@ export interface ClientRow {
   bars: Bar[];
 }
 
-type Lettering = Pick<Layout, 'barPx' | 'density' | 't' | 'measure'>;
+type Lettering = Pick<Layout, 'barPx' | 'density' | 't' | 'measure' | 'shorten'>;
 
 export const shownAttempts = ({ attempts }: Operation): Attempt[] =>
   attempts.filter((_, i) => i === 0 || i === attempts.length - 1);
 
-export const labelsIn = ({ barPx, t }: Lettering, ...about: [Operation, Attempt, boolean]): Label[] =>
-  (barPx === TALL.barPx ? labelsOf : flatLabelsOf)(...about, t);
+export const labelsIn = (lettering: Lettering, ...about: [Operation, Attempt, boolean]): Label[] =>
+  (lettering.barPx === TALL.barPx ? labelsOf : flatLabelsOf)(...about, lettering);
 
 export function labelPx([main, note, took]: Label, { density, measure }: Lettering): number {
   const lines = [measure(main, density.font), measure(note, SMALL_FONT)];
@@ -91,7 +91,8 @@ export function rowsOf(operations: readonly Operation[]): number[] {
  * Gives a bar that holds no label one in the free space after it, or else before it from `start` on. If that has no room either,
  * the bar gets the start of its label. Returns where the bar and its label end.
  */
-export function labelBeside(bar: Bar, start: number, { measure, t, density }: Layout): number {
+export function labelBeside(bar: Bar, start: number, layout: Layout): number {
+  const { measure, density } = layout;
   const { operation, parts, left, right, limit } = bar;
   const before = left - start - 2 * BESIDE_GAP_PX;
   // There is no room after a bar with an unknown outcome, because dashes follow it.
@@ -99,7 +100,7 @@ export function labelBeside(bar: Bar, start: number, { measure, t, density }: La
   const inside = right - left - 2 * density.padding;
   if (parts.some(({ label }) => label >= 0) || Math.max(before, after, inside) < MIN_LABELLED_PX) return right;
   const attempt = { ...(parts[0] as Part).attempt, outcome: operation.view.outcome };
-  const [, ...texts] = flatLabelsOf(operation, attempt, true, t).map(([line]) => line);
+  const [, ...texts] = flatLabelsOf(operation, attempt, true, layout).map(([line]) => line);
   const fitsIn = (px: number) => (text: string) => measure(text, SMALL_FONT) <= px;
   const text =
     texts.find(fitsIn(after)) ??

@@ -71,6 +71,7 @@ export function axisAt(density: Density, content: Content, room: Room): ReturnTy
     const [first, retry] = attempts;
     const gapPx = retry && density.label < 2 ? textPx(words.sameRequest) : OPEN_END_PX;
     if (first?.to && first.outcome === 'unknown') need(first.to, retry?.from ?? null, gapPx);
+    if (retry?.to && retry.outcome === 'unknown') need(retry.to, null, OPEN_END_PX);
   }
   for (const { term, from, to, successor, leases } of density.label < DENSEST.label ? leaderships : []) {
     const names = words.leads(term);

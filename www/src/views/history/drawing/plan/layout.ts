@@ -3,6 +3,7 @@
 import type { CoreStrings } from '../../../../i18n/index.js';
 import type { Measure } from '../../../../ui/graphics/measure.js';
 import type { Leadership } from '../facts.js';
+import type { Shortener } from '../short-texts.js';
 import type { Axis } from './axis.js';
 
 export const SMALL_FONT = 11;
@@ -44,6 +45,7 @@ export interface Surroundings {
 }
 
 export interface Layout extends Surroundings {
+  shorten: Shortener;
   axis: Axis;
   density: Density;
   barPx: number;

@@ -6,6 +6,7 @@ import type { Highlight } from '../../../../scenario/presentation/highlight.js';
 import { staleColour } from '../../../shared/clients/colours.js';
 import { compare, type Facts, type Instant, type Operation } from '../facts.js';
 import { type Fault, faultOf } from '../labels.js';
+import { shortenerOf } from '../short-texts.js';
 import { wordsOf } from '../strings.js';
 import { type Flag, flagsHeight, placeFlags, placeTicks, type Tick, type WantedTick } from './annotations.js';
 import { type Bar, barOf, type ClientRow, labelBeside, rowsOf } from './bars.js';
@@ -97,7 +98,8 @@ export function roomFor(content: Content, { width, t, measure, hasTerms }: View,
   const around = { width, t, measure };
   const clients = byClient(content).map(([name]) => name);
   const leaders = leadersIn(content).map((id) => t.serverName(id));
-  return { ...around, hasTerms, barPx, left: gutterFor(leaders, clients, around), right: width - 1 };
+  const shorten = shortenerOf(content.operations.map(({ view }) => view));
+  return { ...around, shorten, hasTerms, barPx, left: gutterFor(leaders, clients, around), right: width - 1 };
 }
 
 export function planOf(facts: Facts, excerpt: Excerpt, view: View): Plan {
