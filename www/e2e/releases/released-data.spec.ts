@@ -372,12 +372,14 @@ test.for([
   const shown = () => shownMoments(page);
   // Only an edited address contains its captions. For the other, the page chooses where to tell the write's answer.
   const isAnswer = (text: string) => state === 'made' && text.includes('is confirmed');
+  // The figure shows the names that the address has stored, so its generated caption uses them too.
+  const withNames = (text: string) => (state === 'named' ? text.replace('S2 and S3', 'Bo and Cy') : text);
   await expect
     .poll(shown)
     .toEqual(
       moments.map(([step, text]: [number, string]) => [
         isAnswer(text) ? expect.any(Number) : step,
-        state === 'made' ? expect.any(String) : text,
+        state === 'made' ? expect.any(String) : withNames(text),
       ]),
     );
   expect(problems).toEqual([]);
