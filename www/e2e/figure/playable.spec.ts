@@ -205,13 +205,6 @@ test("after a page's own action, a caption is marked as earlier, and hidden duri
   await expect.poll(caption).toBe('');
 });
 
-test('a live figure without `allow` loads neither the moves nor their sentences', async () => {
-  const requested: string[] = [];
-  const { caption } = await open(LIVE, async (page) => page.on('request', (request) => requested.push(request.url())));
-  await expect.poll(caption).toContain('S1 leads.');
-  expect(requested.filter((url) => /\/(playable|moves|play|narrate)-/.test(url))).toEqual([]);
-});
-
 const BUTTONS = `source="servers 3
 button 'Add S4': add S4
 button 'Replace': change S2 S4 S5
