@@ -100,7 +100,7 @@ test.for(['the first page', 'the article', 'a baked post'])(
       if (second.includes(route.request().url())) return route.continue();
       if (!isThirdOver) third.push(() => route.continue());
     });
-    await Promise.all([page.waitForRequest(/\/playable-/), page.goto(url)]);
+    await Promise.all([page.waitForRequest(/\/play-/), page.goto(url)]);
     await drawn(page);
     isThirdOver = true;
     await Promise.all([page.waitForRequest(/\.wasm$/), ...third.map((answer) => answer())]);
@@ -121,6 +121,8 @@ test('the Sandbox requests its engine before its modules have arrived, and only 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true };
 const LAPTOP = { viewport: { width: 1366, height: 660 } };
 const SCRIPTS = '**/assets/*.js';
+/** The chunks that only a playable figure needs. */
+const MOVES = '**/assets/play-*.js';
 const LONG_TEXT = '<p style="height: 3000px">More text.</p>';
 
 const target = (page: Page, id: number) => page.locator(`[data-tap="${id}"]:visible`);
@@ -147,7 +149,7 @@ async function expectNoCrash(page: Page): Promise<void> {
 }
 
 for (const name of ['the first page', 'a baked post']) {
-  for (const pattern of [SCRIPTS, '**/assets/playable-*.js']) {
+  for (const pattern of [SCRIPTS, MOVES]) {
     const tags = name === 'the first page' && pattern === SCRIPTS ? ['quick'] : [];
     test(`in ${name} without ${pattern}, the last tap says that it waits, and then crashes its server`, {
       tags,
@@ -163,7 +165,7 @@ for (const name of ['the first page', 'a baked post']) {
   }
 
   test(`in ${name}, a tap is dropped if the reader has scrolled away from its server`, async () => {
-    const { page, release } = await openPoster(name, '**/assets/playable-*.js');
+    const { page, release } = await openPoster(name, MOVES);
     await press(page, 2);
     await page.evaluate(() => scrollTo(0, 1500));
     await drawn(page);
@@ -202,7 +204,7 @@ for (const name of ['the first page', 'a baked post']) {
 
 test('a tap on a figure that has failed to load does not say that it is loading', async () => {
   const { page } = await site.visit('icon.svg', { alone: true, ...PHONE });
-  await page.route('**/assets/playable-*.js', (route) => route.abort());
+  await page.route(MOVES, (route) => route.abort());
   await page.goto(site.url);
   await page.getByText('This figure could not be loaded').waitFor();
   await press(page, 2);
@@ -210,7 +212,7 @@ test('a tap on a figure that has failed to load does not say that it is loading'
 });
 
 test("a poster's targets add nothing for a screen reader", { tags: 'chromium' }, async () => {
-  const { page } = await openPoster('the first page', '**/assets/playable-*.js');
+  const { page } = await openPoster('the first page', MOVES);
   await expect(faultsIn(page.locator('.raft-poster:visible'))).resolves.toEqual([]);
   const devtools = await page.context().newCDPSession(page);
   const exposed = async () =>
