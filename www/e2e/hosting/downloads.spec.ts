@@ -70,6 +70,8 @@ const program = (code: string) => ownPage(`<script type="module">${code}; docume
 
 const waitFor = (selector: string) => (page: Page) => page.locator(selector).first().waitFor();
 const programEnd = (page: Page) => page.waitForFunction(() => document.title === 'done');
+/** A page of the site downloads the console API last, after its first run. The network can have been idle before that. */
+const consoleApi = (page: Page) => page.waitForFunction(() => Reflect.get(globalThis, 'raft')?.help !== undefined);
 
 /** Goes to each caption, because a caption can load a drawing. */
 async function readCaptions(page: Page): Promise<void> {
@@ -120,9 +122,13 @@ const DOWNLOADS: Download[] = [
   },
   { name: 'Figure 8, on the engine', publish: figure(`scenario="figure-8" ${SHOW}`) },
   { name: 'the home page', publish: sitePage(''), use: waitFor('[data-move="write"]') },
-  { name: 'the Sandbox', publish: sitePage('#sandbox') },
-  { name: 'a lesson', publish: sitePage('learn/figure-8.html') },
-  { name: 'the Embed page', publish: sitePage('embed-builder.html'), use: waitFor('.cm-content') },
+  { name: 'the Sandbox', publish: sitePage('#sandbox'), use: consoleApi },
+  { name: 'a lesson', publish: sitePage('learn/figure-8.html'), use: consoleApi },
+  {
+    name: 'the Embed page',
+    publish: sitePage('embed-builder.html'),
+    use: (page) => Promise.all([waitFor('.cm-content')(page), consoleApi(page)]),
+  },
   {
     name: 'Cluster',
     publish: program("import { Cluster } from './engine.js'; await Cluster.create({ servers: 3 })"),
