@@ -97,8 +97,13 @@ test('why() prints the address of its line, and loads the sources that the link 
 
 test('the recipe for a read that waits gives the reason, and the read then completes', { tags }, async () => {
   const { page } = await open('#servers=3&seed=4');
-  const recipe = blocksOf(REFERENCE).find(({ code }) => code.includes('readBlock'));
-  await expect(page.evaluate(recipe?.code ?? '')).resolves.toEqual({
+  const recipe = blocksOf(REFERENCE).find(({ code }) => code.includes('raft.why(read)'));
+  const [, answer = 'no answer'] = /raft\.why\(read\); \/\/ (.*)/.exec(recipe?.code ?? '') ?? [];
+  const printed: string[] = [];
+  page.on('console', (message) => printed.push(message.text()));
+  await page.evaluate(recipe?.code ?? '');
+  await expect.poll(() => printed.join(' ').replaceAll('\n', ' ')).toContain(answer);
+  await expect(page.evaluate('raft.inspect(1).readBlock')).resolves.toEqual({
     type: 'noQuorum',
     have: 1,
     need: 2,
