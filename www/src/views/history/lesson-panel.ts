@@ -16,7 +16,7 @@ export const mount: RunMount = (context) => {
   adopt(root, css);
   root.classList.add('history-checked');
   const [momentCheck, storyCheck] = [new MomentCheck(invalidate), new StoryCheck(invalidate)];
-  const drawing = mountDrawing({ ...context, ...childHost(context, 'chart') }, { hasVerdict: false });
+  const drawing = mountDrawing({ ...context, ...childHost(context, 'chart') }, { hasVerdict: false, mayShrink: false });
   const verdict = childHost(context, 'moment-verdict').root;
   return {
     ...drawing,

@@ -30,7 +30,7 @@ export interface HistoryScene {
   t: CoreStrings;
 }
 
-export type HistorySize = Pick<View, 'width'> & Partial<Pick<View, 'height' | 'measure' | 'hasVerdict'>>;
+export type HistorySize = Pick<View, 'width'> & Partial<Pick<View, 'height' | 'measure' | 'hasVerdict' | 'mayShrink'>>;
 
 export interface HistoryDrawing {
   width: number;

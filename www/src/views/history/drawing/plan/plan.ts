@@ -38,6 +38,8 @@ export interface View extends Surroundings {
   /** The available height. The drawing uses tighter spacing to fit it, but may still be higher. */
   height?: number;
   hasVerdict: boolean;
+  /** With `false`, the rows get lower rather than the text smaller. */
+  mayShrink?: boolean;
   hasTerms: boolean;
   /** Only what it hides matters. */
   highlight: Highlight;
@@ -106,7 +108,7 @@ export function planOf(facts: Facts, excerpt: Excerpt, view: View): Plan {
   if (!view.height) return planWith(facts, excerpt, view, countClientRows(excerpt) > MAX_TALL_ROWS ? FLAT : TALL);
   for (const spacing of [TALL, FLAT, SNUG]) {
     const plan = planWith(facts, excerpt, view, spacing);
-    if (plan.height * MIN_ZOOM <= view.height) return plan;
+    if (plan.height * (view.mayShrink === false ? 1 : MIN_ZOOM) <= view.height) return plan;
   }
   return planWith(facts, excerpt, view, LOW);
 }
