@@ -23,8 +23,8 @@ export const FIRST_WORD_HELP: Partial<Record<keyof typeof VERBS | SettingWord, H
     zh: '设置一条链路的延迟；用 -> 只设置一个方向，用 ok 恢复。',
   },
   loss: {
-    en: 'Loses this share of the messages of a link, or with -> of one direction. ok ends that, and heal does not.',
-    zh: '让一条链路按这个比例丢包；用 -> 只设置一个方向，用 ok 恢复（heal 不会恢复）。',
+    en: 'Loses this share of the messages of a link, or with -> of one direction. ok or heal ends that.',
+    zh: '让一条链路按这个比例丢包；用 -> 只设置一个方向，用 ok 或 heal 恢复。',
   },
   wipe: {
     en: 'Stops servers and erases their disks. Follow it with restart.',
