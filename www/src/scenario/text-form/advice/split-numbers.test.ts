@@ -38,6 +38,8 @@ test.each([
   ['slow S2 1,500ms', 'slow S2 S1 500ms'],
   ['loss S1 S2 0,5%', 'loss S1 S2 0.5%'],
   ['clock S1 +1,500ms', 'clock S1 +1500ms'],
+  ['clock S1 1,5%', 'clock S1 1.5%'],
+  ['snapshot S1 1', 'snapshot S1 keep 1'],
   ['speed 0,5', 'speed 0.5'],
   ['end 1,5s', 'end 1.5s'],
   ['servers n0 n1; snapshot n0 1', 'snapshot n0 keep 1'],

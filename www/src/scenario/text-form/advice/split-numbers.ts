@@ -2,6 +2,7 @@
 
 import { readCommand } from '../parser/commands.js';
 import { Line, quotedIfNeeded } from '../parser/line.js';
+import { serversOf } from '../verbs/verb.js';
 
 /** Digits that begin a word, one sign or space, and the digits of a time or a percentage. */
 const SPLIT_AMOUNT = /(?<![^\s,、;([{+-])(\d+)([,、;。\s])(\d+(?:\.\d+)?)(?= ?(?:m?s\b|sec|milli|%))/i;
@@ -17,7 +18,7 @@ export function refuseSplitNumber(line: Line): void {
   const found = splitAmount(line, code) ?? splitOption(code) ?? keptEntries(line, code);
   if (!found) return;
   const { word, readings } = found;
-  const [one, other] = readings.filter((reading) => read(line, reading));
+  const [one, other] = readings.filter((reading) => read(line, reading)?.repeatsServer === false);
   if (one && other) throw line.error('ambiguousNumber', { word, one, other });
   if (one) throw line.error('misreadNumber', { word, meant: one });
 }
@@ -71,12 +72,12 @@ const nameOf = (line: Line, id: string): string =>
 const replaced = (code: string, { 0: word, index }: RegExpExecArray, text: string): string =>
   code.slice(0, index) + text + code.slice(index + word.length);
 
-/** Another text in the place of a line, after it has been read. It is `undefined` if that text is not valid. */
-function read({ number, names }: Line, text: string): Line | undefined {
+/** Reads another text in the place of a line. The result is `undefined` if the parser refuses that text. */
+function read({ number, names }: Line, text: string): { hasAmount: boolean; repeatsServer: boolean } | undefined {
   const other = new Line(number, text, [...names]);
   try {
-    readCommand(other);
-    return other;
+    const servers = serversOf(readCommand(other));
+    return { hasAmount: other.hasAmount, repeatsServer: new Set(servers).size < servers.length };
   } catch {
     return undefined;
   }
