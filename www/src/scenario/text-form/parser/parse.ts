@@ -5,7 +5,9 @@ import { nearestName } from '../../../engine/spelling.js';
 import { allowWordsIn, checkAllow } from '../../presentation/allow.js';
 import { HIDE_WORDS, hiddenOf, hideWordsIn } from '../../presentation/hide.js';
 import { refuseAmbiguousOptions, refuseJoinedTerms, refuseWrappedCaptions } from '../advice/ambiguous-lines.js';
+import { refuseIdleRetries } from '../advice/idle-retries.js';
 import { refuseKeywordsAsNames, refuseWrappedButtons, withSeparatorAdvice } from '../advice/joined-commands.js';
+import { keysAsLabels } from '../advice/key-labels.js';
 import { refuseJoinedLines, withLineEndAdvice } from '../advice/line-ends.js';
 import { withNameAdvice } from '../advice/name-advice.js';
 import { refuseSecondTarget } from '../advice/note-advice.js';
@@ -66,7 +68,12 @@ function readScript(text: string): Script {
   refuseJoinedTerms(script.statements, new Map(lines));
   refuseWrappedCaptions(script.statements, new Map(all));
   refuseWrappedButtons(text, script);
-  const warnings = [...ignoredByViews(text, script.statements, names, optionsIn(text)), ...shortWaits(script)];
+  const options = optionsIn(text);
+  const warnings = [
+    ...ignoredByViews(text, script.statements, names, options),
+    ...shortWaits(script),
+    ...keysAsLabels(script, new Map(lines)),
+  ];
   // A link also starts with `#`.
   if (all.length === 0 && /[^\s\u200b]/.test(text) && !/^\s*#v\d+:/.test(text))
     warnings.push('line 1: every line is a comment; remove the # or // before a line that should run');
@@ -75,6 +82,7 @@ function readScript(text: string): Script {
   const [first] = script.statements;
   if (first && script.settings.scenario !== undefined) throw inLine(first.line, textError('builtInExtended', {}));
   if (script.settings.scenario !== undefined) refuseAdditions(script);
+  refuseIdleRetries(script, options.allow);
   return script;
 }
 
