@@ -36,6 +36,7 @@ test.each([
   ['cas x 7 -> 2 / expect write fails / expect x = 1 on S1', { type: 'clientCas', expected: '7' }],
   ['delete x / read x / expect read gives nothing', { type: 'clientDelete', key: 'x' }],
   ['isolate S1 / write x = 2 as B / elect S2 / retry to S2 as B', { type: 'clientRetry', client: 'B', server: 2 }],
+  ['isolate S1 / write x = 2 / retry to S2 / retry to S3', { type: 'clientRetry', server: 3 }],
   ['write x = 2 nowait / crash S1 / cas x 7 -> 8 as B / retry / expect write succeeds', { type: 'clientRetry' }],
   [
     'append x += bar / read x / expect read gives 1bar / expect read is not stale',

@@ -103,7 +103,8 @@ export const SERVER_FACTS = {
     holds: ({ server, has }, run) => (leaseEndMs(run, server) !== null) === has,
     instead: ({ server, has }) => textError(has ? 'foundNoLease' : 'foundLease', { server }),
     changesAtMs: ({ server }, run) => leaseEndMs(run, server) ?? undefined,
-    // A leader gets its first lease with its first commit. No rule ends a lease.
+    // A first lease needs a commit in the leader's term, and a majority's answers to a round of heartbeats. The debugger looks for the
+    // commit. No rule ends a lease.
     topic: ({ has }) => (has ? 'commit' : 'lease'),
   }),
   vote: serverFact({
