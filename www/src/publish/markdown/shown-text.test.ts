@@ -71,6 +71,22 @@ test.for(ELEMENTS)('a feed has only the current branch of a link in %s', async (
   expect(await bakedFeed(text)).toMatchObject({ text, trimmed: 0 });
 });
 
+test('a feed without an absolute address loses its other branches, and gets one warning', async () => {
+  using run = await branchedRun();
+  const link = await run.link();
+  const post = element(`show="rows" src="${link}"`) + blockOf('elect S1') + blockOf(link);
+  const { text, images, warnings } = await bakedFeed(rss(post).replace('https://example.org/', '/'), post);
+  expect([await valuesOfLinks(text), images]).toEqual([['shown', 'shown'], []]);
+  expect(warnings).toEqual([expect.stringContaining('no absolute address')]);
+});
+
+test('a post that exceeds a limit does not keep the branches of other posts in the feed', async () => {
+  using run = await branchedRun();
+  const deep = `<item><description>${escapeMarkup('<div>'.repeat(2_000) + blockOf('elect S1'))}</description></item>`;
+  const { text, warnings } = await bakedFeed(rss(element(`src="${await run.link()}"`)).replace('</item>', `$&${deep}`));
+  expect([await valuesOfLinks(text), warnings]).toEqual([['shown'], [expect.stringMatching(/^item 2 .* is left/)]]);
+});
+
 test('an element in XHTML stays well-formed when it loses a branch', async () => {
   using run = await branchedRun();
   const post = `<div><raft-playground loop="" src="${await run.link()}"/></div>`;

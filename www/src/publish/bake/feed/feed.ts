@@ -2,7 +2,7 @@
 
 import { isUtf8 } from 'node:buffer';
 import { legacyHookDecode } from '@exodus/bytes/encoding.js';
-import type { Element } from 'domhandler';
+import type { Document, Element } from 'domhandler';
 import { boxOf, findFigures, isMarked, isOptedOut, TAG } from '../page/find.js';
 import { escaped, locationOf, parseHtml } from '../page/html.js';
 import { editsOf } from '../page/page.js';
@@ -18,7 +18,9 @@ import { isXmlFeed, NOT_UTF8, readXmlFeed } from './xml.js';
 
 /** The start tag of a code block or of the element, also if it is escaped as XML or as JSON. */
 const BLOCK = /(<|;|\\u003c)((marp-)?pre|raft-playground)\b/i;
-const NO_ADDRESS = 'it gives no absolute address of the site, which an image needs; set that address in your generator';
+const NO_ADDRESS =
+  'the blocks of this feed stay code, because it gives no absolute address of the site, which an image needs; set that address in your generator';
+const BRANCHES_REMAIN = 'Any hidden branches of its links and recordings remain in the feed';
 const NO_FIGURE = 'no page has a figure with its text; if a summary cuts it off, give its post a description';
 
 export interface BakedFeed {
@@ -54,10 +56,14 @@ export async function bakeFeed(path: string, bytes: Uint8Array, site: FeedSite, 
     if (edits.length > 0) read(baked);
     return { bytes: Buffer.from(baked), ...result };
   } catch (error) {
-    return { ...unchanged, warnings: [`this feed is left as it was, because ${Object(error).message}`] };
+    return { ...unchanged, warnings: [leftAsItWas('this feed', error)] };
   }
 }
 
+const leftAsItWas = (subject: string, error: unknown): string =>
+  `${subject} is left as it was, because ${Object(error).message}. ${BRANCHES_REMAIN}`;
+
+/** A post or a block that cannot be baked gets a warning, and the rest of the feed still loses its hidden branches. */
 async function replaceBlocks(feed: Feed, text: string, path: string, site: FeedSite, cache: ImageCache) {
   const [edits, images, earlier, warnings]: [Edit[], Image[], string[], string[]] = [[], [], [], []];
   let trimmed = 0;
@@ -71,7 +77,7 @@ async function replaceBlocks(feed: Feed, text: string, path: string, site: FeedS
       const { link, blocks } = postOf(post);
       // A post may show one text both as code and as a figure, so equal texts pair up with those of its page in their order.
       const ofPage = Map.groupBy(blocks, ({ key }) => key);
-      const item = `item ${i + 1} (${link})`;
+      const item = link ? `item ${i + 1} (${link})` : `item ${i + 1}`;
       let inFeed: ((edit: Edit) => Edit) | undefined;
       const apply = (inHtml: Edit[]) => {
         inFeed ??= editorOf(text, content);
@@ -82,7 +88,13 @@ async function replaceBlocks(feed: Feed, text: string, path: string, site: FeedS
         apply(inHtml);
         trimmed++;
       };
-      const document = parsePost(content.html, i);
+      let document: Document;
+      try {
+        document = parsePost(content.html);
+      } catch (error) {
+        warnings.push(leftAsItWas(item, error));
+        continue;
+      }
       for (const found of findFigures(document).filter(({ block }) => !block)) {
         try {
           trim(await editsOfElement(found, content.html));
@@ -102,7 +114,11 @@ async function replaceBlocks(feed: Feed, text: string, path: string, site: FeedS
           if (shown && key !== written && ofSite.has(key)) trim(editsOfCode(node, shown));
           continue;
         }
-        if (!folder) throw new Error(NO_ADDRESS);
+        if (!folder) {
+          if (!warnings.includes(NO_ADDRESS)) warnings.push(NO_ADDRESS);
+          if (shown) trim(editsOfCode(node, shown));
+          continue;
+        }
         try {
           if (!block?.figure) throw new Error(NO_FIGURE);
           const { place, removals } = editsIn(node);
@@ -119,11 +135,10 @@ async function replaceBlocks(feed: Feed, text: string, path: string, site: FeedS
   return { edits, images, trimmed, earlier, warnings };
 }
 
-function parsePost(html: string, index: number) {
-  const subject = `its item ${index + 1}`;
+function parsePost(html: string): Document {
   const limit = exceededPageLimit({ bytes: Buffer.from(html), text: html, encoding: 'utf-8' });
-  if (limit) throw new Error(`${subject} has ${limit}`);
-  return parseHtml(html, { subject });
+  if (limit) throw new Error(`it has ${limit}`);
+  return parseHtml(html, { subject: 'it' });
 }
 
 function editsIn(pre: Element) {
