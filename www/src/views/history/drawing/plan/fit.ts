@@ -9,19 +9,23 @@ import { type Density, type Layout, SMALL_FONT, TALL } from './layout.js';
 
 /** The highest density at which a part of a story is drawn. A whole story may be denser. */
 export const EXCERPT_DENSITY: Density = { label: 3, font: 11, padding: 4, stepPx: 5 };
-export const DENSEST: Density = { label: 4, font: 11, padding: 3, stepPx: 3 };
+export const DENSEST: Density = { label: 5, font: 11, padding: 3, stepPx: 3 };
 
-/** The densities that are tried, from the most generous to the densest. */
-const DENSITIES: Density[] = [
-  { label: 0, font: 13, padding: 9, stepPx: 10, fitsStops: true, hasDurations: true },
+/** Letters of this size need a tall bar. */
+const LARGE_FONT = 13;
+/** From the most generous on. */
+const ROOMY_DENSITIES: Density[] = [
+  { label: 0, font: LARGE_FONT, padding: 9, stepPx: 10, fitsStops: true, hasDurations: true },
   { label: 0, font: 12, padding: 7, stepPx: 8, fitsStops: true, hasDurations: true },
   { label: 0, font: 12, padding: 7, stepPx: 8, fitsStops: true },
   { label: 1, font: 12, padding: 6, stepPx: 6, fitsStops: true },
   { label: 2, font: 12, padding: 5, stepPx: 6, fitsStops: true },
   { label: 2, font: 11, padding: 4, stepPx: 4 },
   EXCERPT_DENSITY,
-  DENSEST,
+  { ...DENSEST, label: 4 },
 ];
+/** The densities in the order in which they are tried. A label gives up its other words before a key or a value is shortened. */
+const DENSITIES = [...ROOMY_DENSITIES.map((density) => ({ ...density, isWhole: true })), ...ROOMY_DENSITIES, DENSEST];
 /** If even the densest does not fit, the bars get the room that many faults and elections would take. */
 const CROWDED: Density = { ...DENSEST, stepPx: 0.5 };
 /** The dashes after an unknown outcome. */
@@ -42,8 +46,7 @@ export type Room = Omit<Layout, 'axis' | 'density'>;
 
 /** The layout at the most generous density that fits. */
 export function fitLayout(content: Content, room: Room): Layout {
-  // A flat bar skips the first density, whose large letters need a tall bar.
-  for (const density of DENSITIES.slice(room.barPx === TALL.barPx ? 0 : 1)) {
+  for (const density of DENSITIES.filter(({ font }) => room.barPx === TALL.barPx || font < LARGE_FONT)) {
     const axis = axisAt(density, content, room);
     if (axis.fits) return { ...room, density, axis };
   }

@@ -36,6 +36,8 @@ export interface Density {
   fitsStops?: boolean;
   /** A read says how long it took, which its length does not. */
   hasDurations?: boolean;
+  /** Only the shortest label shortens keys and values. */
+  isWhole?: boolean;
 }
 
 export interface Surroundings {
