@@ -229,6 +229,10 @@ export function nameLabel(flight: Flight, playing: boolean, context: LabelContex
     const start = between(flight, end, near / distanceTo(box, flight));
     return `M${start.x} ${start.y}L${end.x} ${end.y}`;
   };
+  // A label beyond a wall would look as if its message had crossed, and a route is taken for that of the nearest message.
+  const misleads = (box: Box, one: Flight) =>
+    firstWall(geometry.walls, one, box) < 1 ||
+    (routed && all.some((other) => distanceTo(box, other) < distanceTo(box, one)));
   // Without room, a highlighted name covers a timer. Then it loses its term, and may displace a card.
   const far = FAR_GAPS.map((gap) => near + gap);
   const tight = (form: Omit<Box, 'x' | 'y'>) => ({
@@ -247,10 +251,10 @@ export function nameLabel(flight: Flight, playing: boolean, context: LabelContex
     staysOut: true,
     prefers: context.isClearOfMessages,
     *spots() {
-      // A name beyond a wall would look as if its message had crossed.
-      for (const one of plain ? all.filter(isAlike) : [flight])
+      // The name of a kind may stand beside any message of that kind, but a route only beside its own.
+      for (const one of plain && !routed ? all.filter(isAlike) : [flight])
         for (const spot of around(one, distances, size, one.isAbove ? -1 : 1, geometry))
-          yield plain && firstWall(geometry.walls, one, spot[0]) < 1 ? null : spot;
+          yield plain && misleads(spot[0], one) ? null : spot;
     },
     draw: ([box]) =>
       svg`${leaderLine(box) ? svg`<path class="leader-line" d=${leaderLine(box)}></path>` : nothing}<text class="name-tag${plain}" x=${box.x.toFixed(1)} y=${baseline(box.y, MIN_FONT)}>${name}<tspan class="entry-term">${box.lines ? '' : term}</tspan></text>`,
