@@ -519,13 +519,18 @@ test.each([
   }
 });
 
-test.for([150, 180, 220, 300])('in a view that is %i px high, a route is nearest to its own message', async (height) => {
-  using cluster = await Cluster.create({ servers: 4, seed: 1 });
-  cluster.act({ type: 'timeout', server: 1 });
-  cluster.advance(5);
-  const { flights, placement } = sceneIn(stateOf(cluster, [], { isOffered: () => true }), [366, height]);
-  const routes = flights.flatMap((own) => placement.get(`name ${own.message.id}`)?.spot.map((box) => ({ own, box })) ?? []);
-  expect(routes.length).toBeGreaterThan(0);
-  for (const { own, box } of routes)
-    expect(distanceTo(box, own)).toBe(Math.min(...flights.map((flight) => distanceTo(box, flight))));
-});
+test.for([150, 180, 220, 300])(
+  'in a view that is %i px high, a route is nearest to its own message',
+  async (height) => {
+    using cluster = await Cluster.create({ servers: 4, seed: 1 });
+    cluster.act({ type: 'timeout', server: 1 });
+    cluster.advance(5);
+    const { flights, placement } = sceneIn(stateOf(cluster, [], { isOffered: () => true }), [366, height]);
+    const routes = flights.flatMap(
+      (own) => placement.get(`name ${own.message.id}`)?.spot.map((box) => ({ own, box })) ?? [],
+    );
+    expect(routes.length).toBeGreaterThan(0);
+    for (const { own, box } of routes)
+      expect(distanceTo(box, own)).toBe(Math.min(...flights.map((flight) => distanceTo(box, flight))));
+  },
+);
