@@ -9,8 +9,9 @@ import type { Call, Emit, Handlers, Leaders, ReadEvent, ReadPath, Reply, WriteEn
 
 interface Request {
   call: Call;
-  /** The server that appended its latest entry. */
-  author?: number;
+  /** The server that appended its latest entry. A retry by the user starts without one. */
+  author?: number | undefined;
+  isRetry?: boolean;
   /** The event of the latest attempt, and the refusal of that attempt. */
   attempt: number;
   refusal?: Refused | undefined;
@@ -53,7 +54,7 @@ export function readRequests(
     attempt(event, requests.get(event.data.operation));
 
   function replyTo(request: Request, { outcome, matched, result: value }: ReadEvent<'returned'>['data']): Reply {
-    const { call, author, refusal, paths } = request;
+    const { call, author, isRetry, refusal, paths } = request;
     const refused = ({ server, why, hadLeader }: Refused): Reply => ({
       answer: 'refused',
       server: server || null,
@@ -62,6 +63,7 @@ export function readRequests(
     });
     if (isWrite(call)) {
       if (outcome === 'fail' && !author && refusal) return refused(refusal);
+      if (isRetry && !author && refusal) return { ...refused(refusal), answer: 'unanswered' };
       const answers = {
         ok: matched === false ? 'mismatch' : 'confirmed',
         fail: 'failed',
@@ -101,6 +103,8 @@ export function readRequests(
       if (data.type === 'setRule' && data.rule === 'readIndex') hasReadIndex = data.on;
       const retried = data.type === 'clientRetry' && lastWrites.get(data.client);
       if (!retried) return;
+      retried.isRetry = true;
+      retried.author = undefined;
       attempt(event, retried);
       emit('called', { call: retried.call });
     },

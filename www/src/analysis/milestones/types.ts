@@ -67,6 +67,7 @@ export interface Reply {
   server: number | null;
   /** The value that a read returned. */
   value: string | null;
+  /** After a refused retry, the write itself is still `unanswered`, because an earlier attempt may take effect. */
   refusal?: { why: Refusal['type']; hadLeader: boolean };
   /** How a confirmed read or sync was served. */
   path?: ReadPath;

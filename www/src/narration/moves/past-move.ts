@@ -47,11 +47,10 @@ export function narratePastMove(run: Run, move: UserMove, laterMoves: readonly U
 
 function describeLateAnswers(now: Situation, laterMoves: readonly UserMove[]): string[] {
   const strings = { en, zh }[now.language];
-  return requestsOf(now, now.move).flatMap(({ call }) => {
-    const reply = now.replyTo(call);
+  return requestsOf(now, now.move).flatMap(({ answer, reply }) => {
     const count = reply ? laterMoves.filter(({ step }) => step < reply.step).length : 0;
     if (count === 0) return [];
-    const describe = reply?.answer === 'unanswered' ? strings.gaveUp : strings.answered;
+    const describe = answer === 'unanswered' ? strings.gaveUp : strings.answered;
     return describe(count);
   });
 }

@@ -43,7 +43,6 @@ export function subjectOfRequest(draft: CaptionDraft, call: Call): Found {
       draft.events('commitAdvanced').find(({ step }) => step === committed.step),
     );
   const answer = draft.milestones('answered').findLast(isOfCall);
-  if (answer?.answer === 'refused') return subjectOfLatest(draft, ['refused'], [answer.server], answer.step);
   const called = draft.milestones('called').findLast(isOfCall);
   if (!isWrite(call)) {
     const confirmed =
