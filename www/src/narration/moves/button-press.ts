@@ -10,7 +10,7 @@ import { describeState } from './cluster.js';
 import { describeStepDown } from './elections.js';
 import { describeUnreached } from './links.js';
 import { type Narration, narrate } from './narrate.js';
-import { describeAnswer, describeRefusal, describeRisk, isFailedOrStale, requestsOf } from './requests.js';
+import { describeAnswer, describeRefusal, describeRisk, describeSessionWait, isFailedOrStale, requestsOf } from './requests.js';
 import { type Sentence, say } from './sentences.js';
 import type { Controls, Names, News, Request, Situation } from './situation.js';
 import { describeCompaction } from './snapshots.js';
@@ -107,6 +107,7 @@ function describeAnswers(now: Situation, all: readonly Request[]): Sentence[] {
       'request',
       call.kind === 'put' && !isRetry ? words.write(now.entries(alike), answer) : describeAnswer(now, request),
       describeRefusal(now, request),
+      describeSessionWait(now, request),
       answer === 'unanswered' && isWrite(call) && (isRetry || alike.length === 1) && describeOutlook(now, call),
       isWrite(call) && describeDuplicate(now, call),
       ...(server ? describeRisk(now, request, now.name(server)) : []),

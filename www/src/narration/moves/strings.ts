@@ -266,6 +266,8 @@ export const en = {
   allowedStale: (server: string) =>
     `${server}’s answer is stale. A session read allows that, because this client had not seen the newer write.`,
   notAnsweredYet: (server: string) => `${server} has not answered yet.`,
+  isBehindClient: (server: string) => `${server} must first apply the entries that this client has already seen.`,
+  wasBehindClient: (server: string) => `${server} had not applied all the entries that this client had already seen.`,
   confirms: (server: string, entry: string) => `${server} confirmed ${entry}.`,
   answers: (server: string, value: string, isStale: boolean) =>
     `${server} answered ${value}${isStale ? ', which is stale' : ''}.`,
@@ -474,6 +476,8 @@ export const zh: typeof en = {
   staleAnswer: (server) => z`这是过期读：更新的写入早已确认，${server} 却返回了旧值。`,
   allowedStale: (server) => z`${server} 返回了旧值。这个客户端还没见过更新的写入，所以会话读允许这样的结果。`,
   notAnsweredYet: (server) => z`${server} 尚未响应。`,
+  isBehindClient: (server) => z`${server} 要先应用完这个客户端已经见过的条目，才能响应。`,
+  wasBehindClient: (server) => z`${server} 当时还没应用完这个客户端已经见过的条目。`,
   confirms: (server, entry) => z`${server} 确认了 ${entry}。`,
   answers: (server, value, isStale) => z`${server} 返回 ${value}${isStale ? '，这是过期读' : ''}。`,
   refuses: (server, request) => z`${server} 拒绝了请求（${request}）。`,

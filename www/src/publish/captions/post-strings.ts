@@ -34,7 +34,7 @@ export interface Target {
 
 export type WaitCause =
   | { type: 'noLeader' }
-  | { type: 'down' | 'paused' | 'deposed' | 'notApplied' | 'unconfirmed' | 'tooFewReplies'; server: string }
+  | { type: 'down' | 'paused' | 'deposed' | 'notApplied' | 'behindClient' | 'unconfirmed' | 'tooFewReplies'; server: string }
   | { type: 'noQuorum'; server: string; tally: Tally }
   | { type: 'tooFewCopies'; tally: Tally };
 
@@ -111,6 +111,7 @@ function because(cause: WaitCause): string {
       paused: 'is paused',
       deposed: 'is no longer the leader',
       notApplied: 'has not yet applied all that is committed',
+      behindClient: 'has not applied all the entries that this client has already seen',
       unconfirmed: 'must first check with a majority that it still leads',
       tooFewReplies: 'has not yet received acknowledgements from a majority',
     }[cause.type]
@@ -330,6 +331,7 @@ function becauseZh(cause: WaitCause): string {
       paused: '处于暂停状态',
       deposed: '已不是 Leader',
       notApplied: '还没应用完已提交的条目',
+      behindClient: '还没应用完这个客户端已经见过的条目',
       unconfirmed: '要先向多数派核实自己仍是 Leader',
       tooFewReplies: '还没收到多数派的确认',
     }[cause.type]
