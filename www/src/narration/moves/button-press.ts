@@ -109,7 +109,7 @@ function describeAnswers(now: Situation, all: readonly Request[]): Sentence[] {
       describeRefusal(now, request),
       describeSessionWait(now, request),
       answer === 'unanswered' && isWrite(call) && (isRetry || alike.length === 1) && describeOutlook(now, call),
-      isWrite(call) && describeDuplicate(now, call),
+      answer !== 'refused' && describeDuplicate(now, call),
       ...(server ? describeRisk(now, request, now.name(server)) : []),
     );
   });
