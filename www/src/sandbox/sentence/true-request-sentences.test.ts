@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { expect, test } from 'vitest';
 import { ClientSession } from '../../../testing/client-sessions.js';
 import { seedsUpTo, sized } from '../../../testing/sized.js';
+import { eventsOfStep } from '../../analysis/events/step-events.js';
 import type { OperationView } from '../../engine.js';
 import { en as t } from '../../i18n/en/index.js';
 import { narrate } from '../../narration/moves/narrate.js';
@@ -41,7 +42,20 @@ function check(session: ClientSession, seen: Set<string>): void {
   assert.equal(opening.startsWith('Retry'), isRetry, opening);
   const own = run.history().filter(({ client, kind }) => client === action.client && (!isRetry || kind === 'append'));
   const { server, ...operation } = own.at(-1) as OperationView;
-  if (server === null || operation.outcome !== 'ok') return;
+  const refusal = eventsOfStep(run, move.step + 1).find(({ kind }) => kind === 'refused');
+  if (isRetry && refusal?.server && operation.outcome === 'unknown' && !run.experiment.cluster.clients?.retries) {
+    assert(opening.endsWith('refused.'), opening);
+    assert(text.includes(`S${refusal.server} was`) || sentences.some(({ topic }) => topic === 'obstacle'), text);
+    seen.add('refused retry');
+  }
+  if (server === null) return;
+  if (operation.mode === 'session') assert(!text.includes('majority'), text);
+  if (operation.outcome !== 'ok') {
+    const [, executor] = /S(\d) did not recognise the retry/.exec(text) ?? [];
+    if (executor) assert(session.executions(Number(executor), { ...operation, server }) > 1, text);
+    if (text.includes('already seen')) seen.add('session read waits');
+    return;
+  }
   const request = { ...operation, server };
   const answers = run.lastEvents({ kinds: ['returned'], limit: 20 });
   const answer = answers.find(({ data }) => 'operation' in data && data.operation === request.id);
@@ -73,5 +87,5 @@ test('no sentence about a lease, a session read or a retry is false', { tags: 'f
         throw new Error(`${place}: ${cause}`, { cause });
       }
   }
-  expect([...Object.keys(CLAIMS), 'copies of a retry', 'allowed'].filter((name) => !seen.has(name))).toEqual([]);
+  expect([...Object.keys(CLAIMS), 'copies of a retry', 'allowed', 'refused retry', 'session read waits'].filter((name) => !seen.has(name))).toEqual([]);
 });
