@@ -10,7 +10,14 @@ import { describeState } from './cluster.js';
 import { describeStepDown } from './elections.js';
 import { describeUnreached } from './links.js';
 import { type Narration, narrate } from './narrate.js';
-import { describeAnswer, describeRefusal, describeRisk, describeSessionWait, isFailedOrStale, requestsOf } from './requests.js';
+import {
+  describeAnswer,
+  describeRefusal,
+  describeRisk,
+  describeSessionWait,
+  isFailedOrStale,
+  requestsOf,
+} from './requests.js';
 import { type Sentence, say } from './sentences.js';
 import type { Controls, Names, News, Request, Situation } from './situation.js';
 import { describeCompaction } from './snapshots.js';

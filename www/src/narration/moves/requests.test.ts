@@ -41,12 +41,15 @@ test('each retry of one press has its own answer', async () => {
   expect(english).toMatch(/^Retry “append a to x”: confirmed\..* Retry “append a to x”: refused\./);
 });
 
-test.for(['isolate S3', 'cut S1 S3', 'disk S3 2s'])('after "%s", a session read waits for its server', async (fault) => {
-  expect(await pressed(`${THREE} / write x = 1 / ${fault} / write x = 2`, 'read x from S3 session')).toEqual([
-    'Read x: no answer. S3 had not applied all the entries that this client had already seen.',
-    '读取 x：没有响应。 S3 当时还没应用完这个客户端已经见过的条目。',
-  ]);
-});
+test.for(['isolate S3', 'cut S1 S3', 'disk S3 2s'])(
+  'after "%s", a session read waits for its server',
+  async (fault) => {
+    expect(await pressed(`${THREE} / write x = 1 / ${fault} / write x = 2`, 'read x from S3 session')).toEqual([
+      'Read x: no answer. S3 had not applied all the entries that this client had already seen.',
+      '读取 x：没有响应。 S3 当时还没应用完这个客户端已经见过的条目。',
+    ]);
+  },
+);
 
 test.for(['session', 'local'])('a refused %s read is not said to need a majority', async (mode) => {
   const [english] = await pressed(`${THREE} / crash S2 S3`, `read x from S3 ${mode}`);
@@ -56,9 +59,14 @@ test.for(['session', 'local'])('a refused %s read is not said to need a majority
 test.for([
   ['off', 'S1 did not recognise the retry as a duplicate, and executed it again.', '又执行了一次'],
   ['on', 'S1 recognised the retry as a duplicate, and skipped it.', '没有再执行'],
-] as const)('with client sessions %s, an unanswered retry is told as a duplicate', async ([state, english, chinese]) => {
-  expect(await pressed(`${THREE} / rule client-sessions ${state} / disk S2 S3 900ms`, 'append x += a', 'retry')).toEqual([
-    expect.stringContaining(`got no answer, but took effect. ${english}`),
-    expect.stringContaining(chinese),
-  ]);
-});
+] as const)(
+  'with client sessions %s, an unanswered retry is told as a duplicate',
+  async ([state, english, chinese]) => {
+    expect(
+      await pressed(`${THREE} / rule client-sessions ${state} / disk S2 S3 900ms`, 'append x += a', 'retry'),
+    ).toEqual([
+      expect.stringContaining(`got no answer, but took effect. ${english}`),
+      expect.stringContaining(chinese),
+    ]);
+  },
+);

@@ -34,7 +34,10 @@ export interface Target {
 
 export type WaitCause =
   | { type: 'noLeader' }
-  | { type: 'down' | 'paused' | 'deposed' | 'notApplied' | 'behindClient' | 'unconfirmed' | 'tooFewReplies'; server: string }
+  | {
+      type: 'down' | 'paused' | 'deposed' | 'notApplied' | 'behindClient' | 'unconfirmed' | 'tooFewReplies';
+      server: string;
+    }
   | { type: 'noQuorum'; server: string; tally: Tally }
   | { type: 'tooFewCopies'; tally: Tally };
 

@@ -57,7 +57,9 @@ test.for([
 ])('a session read from %s after "%s" waits for entries, and not for a majority', async ([server, fault]) => {
   const lines = `write x = 1 / ${fault} / write x = 2 to ${server === 'S1' ? 'S2' : 'S1'} / read x from ${server} session`;
   const text = await captionsOfText(lines);
-  expect(text).toContain(`is waiting, because ${server} has not applied all the entries that this client has already seen.`);
+  expect(text).toContain(
+    `is waiting, because ${server} has not applied all the entries that this client has already seen.`,
+  );
   expect(text.slice(text.indexOf('A client reads x'))).not.toMatch(/reaches only/);
   expect(await captionsOfText(lines, 'zh')).toContain(`${server} 还没应用完这个客户端已经见过的条目`);
 });

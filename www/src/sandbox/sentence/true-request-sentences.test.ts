@@ -87,5 +87,9 @@ test('no sentence about a lease, a session read or a retry is false', { tags: 'f
         throw new Error(`${place}: ${cause}`, { cause });
       }
   }
-  expect([...Object.keys(CLAIMS), 'copies of a retry', 'allowed', 'refused retry', 'session read waits'].filter((name) => !seen.has(name))).toEqual([]);
+  expect(
+    [...Object.keys(CLAIMS), 'copies of a retry', 'allowed', 'refused retry', 'session read waits'].filter(
+      (name) => !seen.has(name),
+    ),
+  ).toEqual([]);
 });
