@@ -140,7 +140,9 @@ async function playedRun(seed: number): Promise<Cluster> {
   return run;
 }
 
-const SEEDS = Array.from({ length: sized({ ci: 20, full: 40 }) }, (_, at) => at + 1);
+const seedsUpTo = (length: number) => Array.from({ length }, (_, at) => at + 1);
+/** In seed 31, an AppendEntries deposes a leader. */
+const SEEDS = sized({ ci: [...seedsUpTo(20), 31], full: seedsUpTo(40) });
 
 test.for(SEEDS)(
   'seed %i: each caption stops at a server that it names, and at its rule',

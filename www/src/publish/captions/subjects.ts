@@ -29,7 +29,10 @@ export function subjectOfLatest(
 ): Found {
   const isMeant = ({ step, server }: EventView): boolean => step <= until && servers.includes(server);
   const latest = kinds.flatMap((kind): EventView | [] => draft.events(kind).findLast(isMeant) ?? []);
-  return subjectOfEvent(draft, latest.sort((a, b) => a.id - b.id).at(-1));
+  const last = latest.sort((a, b) => a.id - b.id).at(-1);
+  // One AppendEntries can depose a leader, and then make it follow the sender. A sentence tells of the first of these two events.
+  const isInSameStep = ({ step, server }: EventView): boolean => step === last?.step && server === last.server;
+  return subjectOfEvent(draft, last?.kind === 'becomeFollower' ? draft.events(last.kind).find(isInSameStep) : last);
 }
 
 /** What has become of a request by the current step: its commit, its overwrite, its answer, or what keeps it waiting. */
