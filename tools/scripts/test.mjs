@@ -12,7 +12,7 @@ import { buildPackage } from './build/package.mjs';
 import { installPackages } from './build/packages.mjs';
 import { ensureRustComponents, requireNode, requireRust, requireUnix } from './build/prerequisites.mjs';
 import { buildSite } from './build/site.mjs';
-import { explanation, together } from './build/step.mjs';
+import { explanation, stepTimes, together } from './build/step.mjs';
 import { buildWasm, fetchCrates } from './build/wasm.mjs';
 import { ensureWasmTarget } from './build/wasm-target.mjs';
 import {
@@ -27,6 +27,7 @@ import { goFormat } from './checks/go-checks.mjs';
 import * as rust from './checks/rust-checks.mjs';
 import { scriptTypes } from './checks/script-types.mjs';
 import { Tally } from './checks/tally.mjs';
+import { timeTable } from './checks/time-table.mjs';
 import * as web from './checks/web-checks.mjs';
 
 const QUICK_GROUPS = ['lint', 'rust', 'web', 'e2e', 'package'];
@@ -146,6 +147,7 @@ if (unknown.length > 0) {
 // Without what could not be set up, the checks that follow would only fail for the same reason.
 const setUpFailure = await checks().then(() => null, explanation);
 if (setUpFailure !== null) tally.failed += 1;
+console.log(`\n${timeTable(stepTimes, performance.now())}`);
 console.log(`\n${tally.passed} passed, ${tally.failed} failed`);
 if (setUpFailure !== null) console.log(`\n${setUpFailure}`);
 process.exitCode = tally.failed > 0 ? 1 : 0;

@@ -19,6 +19,17 @@ export const print = (text) => process.stdout.write(terminal ? `\r\x1b[K${text}`
 /** The steps that are being done. */
 const open = new Set();
 
+/**
+ * @typedef {object} StepTime
+ * @property {string} name
+ * @property {number} startMs Since the process began.
+ * @property {number} durationMs
+ * @property {boolean} hasFailed
+ */
+
+/** The steps that have ended. @type {StepTime[]} */
+export const stepTimes = [];
+
 /** Prints a line about what is done, and on a terminal, below it, what is being done. */
 function show(line) {
   const done = line === undefined ? '' : `${line}\n`;
@@ -73,7 +84,9 @@ export async function step(name, work) {
     clearInterval(reports);
     open.delete(name);
     if (open.size === 0) for (const signal of SIGNALS) process.off(signal, reportInterruption);
-    show(`${mark} ${name}: ${text} (${duration(performance.now() - start)})`);
+    const durationMs = performance.now() - start;
+    stepTimes.push({ name, startMs: start, durationMs, hasFailed: mark === '✗' });
+    show(`${mark} ${name}: ${text} (${duration(durationMs)})`);
   };
   try {
     const result = await currentProgress.run(progress, work, (note) => {
