@@ -1,4 +1,4 @@
-// The fixtures of the releases repeat each other. These functions give a test each distinct case once.
+// The fixtures of the releases repeat some rows and fields. These functions give a test each distinct case once.
 
 import { fixture, type Release, releasesWith, rows } from './examples.js';
 
@@ -16,10 +16,9 @@ export function distinctCases<Case extends object>(
 /** The distinct rows of a file in JSON lines. */
 export const distinctRows = (name: string) => distinctCases(releasesWith(name), (release) => rows(release, name));
 
-/** One release for each distinct content of a file, or of one field of its JSON. */
-export const distinctReleases = (name: string, field?: string): Release[] =>
+/** One release for each distinct value of a field in a file's JSON. */
+export const distinctReleases = (name: string, field: string): Release[] =>
   distinctCases(releasesWith(name), (release) => {
-    const text = fixture(release, name);
-    const content: unknown = field === undefined ? text : JSON.parse(text)[field];
+    const content: unknown = JSON.parse(fixture(release, name))[field];
     return content === undefined ? [] : [{ content }];
   }).map(({ release }) => release);

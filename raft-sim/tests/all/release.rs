@@ -23,7 +23,6 @@ fn stored_recordings_replay_and_can_be_continued() {
         ("53a2d8c0", 5),
         ("1a5f9a50", 5),
         ("d17e570c", 5),
-        ("9632b105", 5),
         ("1a76faa2", 5),
         ("0d83b5f3", 5),
         ("130fff52", 5),

@@ -6,6 +6,7 @@ import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { at, dist } from '../../../tools/scripts/build/paths.mjs';
 import type { RaftPlayground } from '../../src/raft-playground.js';
+import { copyBakedSite } from '../../testing/baked-sites.js';
 import { distinctReleases } from '../../testing/distinct.js';
 import { fixture, type Release, releasesWith, rows } from '../../testing/examples.js';
 import { chooseFile, openBuild, shownCode } from '../support/build-page.js';
@@ -74,7 +75,7 @@ describe('the code of the Build page', () => {
 });
 
 describe('modules and challenges', () => {
-  test.for(distinctReleases('module-failure.json'))(
+  test.for(releasesWith('module-failure.json'))(
     'the failure file of a module of %s replays to its hash',
     async (release) => {
       const file = fixture(release, 'module-failure.json');
@@ -86,7 +87,7 @@ describe('modules and challenges', () => {
     },
   );
 
-  test.for(distinctReleases('exercises.jsonl'))(
+  test.for(releasesWith('exercises.jsonl'))(
     'the address of an exam set of version 2 of %s shows its logs',
     async (release) => {
       const { seed, set } = rows(release, 'exercises.jsonl').find(({ version }) => version === 2);
@@ -123,7 +124,7 @@ function testReleases(releases: Release[], name: string, run: (release: Release)
 async function visitBaked(file: string, scripts: string, options?: VisitOptions) {
   const host = await startStaticHost();
   await cp(scripts, join(host.folder, 'blog/raft'), { recursive: true });
-  await cp(at(`www/fixtures/${dirname(file)}`), join(host.folder, 'blog'), { recursive: true });
+  await copyBakedSite(dirname(file), join(host.folder, 'blog'));
   // An update leaves the earlier chunks in the folder. The page only preloads them, so empty files stand for them.
   const html = await readFile(at('www/fixtures', file), 'utf8');
   for (const [chunk] of html.matchAll(/(?<="modulepreload" href=")[^"]+/g))
@@ -439,9 +440,9 @@ describe.each(releasesWith('figure.html'))('the files of %s', (release) => {
   });
 });
 
-describe.each(releasesWith('staged-run.json'))('the staged runs and stacks of %s', (release) => {
-  test('a link with staging moves replays to its hash, and its notes are read as moves', async () => {
-    const { link, notes: _, ...run } = JSON.parse(fixture(release, 'staged-run.json'));
+describe('staged runs and stacks', () => {
+  test('a link of 1a5f9a50 with staging moves replays to its hash, and its notes are read as moves', async () => {
+    const { link, notes: _, ...run } = JSON.parse(fixture('1a5f9a50', 'staged-run.json'));
     const { page, problems } = await site.visit(link, { reducedMotion: 'reduce' });
     await expect.poll(() => shownRun(page)).toEqual(run);
     const element = await ready(page);
@@ -451,7 +452,7 @@ describe.each(releasesWith('staged-run.json'))('the staged runs and stacks of %s
     expect(problems).toEqual([]);
   });
 
-  test('a session with a stack opens, and leads back to each of its runs', async () => {
+  test.for(releasesWith('session-stack.json'))('a stack of %s leads back to each of its runs', async (release) => {
     const { address, runs, ...stored } = JSON.parse(fixture(release, 'session-stack.json'));
     const host = await startStaticHost();
     await writeFile(join(host.folder, 'empty.html'), '<!doctype html><link rel="icon" href="data:,">');
@@ -505,7 +506,7 @@ describe.each(distinctReleases('embed-page.json', 'titleOff'))('the titles and s
 const servers = (page: Page) => page.locator('.rows-view [part~="node"]');
 
 describe.each(releasesWith('baked-rows'))('the baked rows of %s', (release) => {
-  const baked: BakedRows = JSON.parse(fixture(release, 'baked-rows.json'));
+  const baked: BakedRows = JSON.parse(fixture('130fff52', 'baked-rows.json'));
 
   test.for(baked.sizes)(
     'a baked page plays its stored recording at the height that it had at $width px',

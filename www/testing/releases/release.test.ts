@@ -66,7 +66,7 @@ describe('the writes of a RaftNode of 1d923e43 with `checkMembers`', () => {
   });
 });
 
-test.for(distinctReleases('trace.json'))('a trace of %s replays event for event', async (release) => {
+test.for(releasesWith('trace.json'))('a trace of %s replays event for event', async (release) => {
   const trace = fixture(release, 'trace.json');
   const { steps, events } = JSON.parse(trace).end;
   expect(await workshop.Workshop.shared().replay(trace)).toMatchObject({ steps, events, divergence: null });
@@ -128,7 +128,7 @@ describe('texts, modules and challenges', () => {
     expect(await observe(build, 'text', stored.text)).toEqual(stored.story);
   });
 
-  test.for(distinctReleases('module-failure.json'))(
+  test.for(releasesWith('module-failure.json'))(
     'the failure file of a module of %s with `raft_call_v1` replays to its hash',
     (release) => {
       const { module, trial, hash } = JSON.parse(fixture(release, 'module-failure.json'));
@@ -147,7 +147,7 @@ describe('texts, modules and challenges', () => {
     },
   );
 
-  test.for(distinctReleases('challenge.yaml'))(
+  test.for(releasesWith('challenge.yaml'))(
     'the `best` moves of a challenge of %s solve it with their score',
     async (release) => {
       const challenge = await readChallenge(fixture(release, 'challenge.yaml'));
@@ -164,8 +164,8 @@ describe('texts, modules and challenges', () => {
   );
 });
 
-describe.each(releasesWith('pictures'))('the pictures of %s', (release) => {
-  test.each(['figure.svg', 'figure-caption-1.png'])('`picture` recognises %s as its own until it is edited', (name) => {
+describe.each(['figure.svg', 'figure-caption-1.png'])('`picture` recognises %s until it is edited', (name) => {
+  test.each(releasesWith(`pictures/${name}`))('of %s', (release) => {
     const stored = at(`www/fixtures/${release}/pictures/${name}`);
     expect(mayReplace(stored)).toBe(true);
 

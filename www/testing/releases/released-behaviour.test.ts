@@ -9,11 +9,13 @@ import { Cluster } from '../../src/engine.js';
 import { compile } from '../../src/publish/markdown/recorder.js';
 import { Workshop } from '../../src/workshop.js';
 import { distinctCases } from '../distinct.js';
-import { RELEASES, releasesWith, rows } from '../examples.js';
+import { releasesWith, rows } from '../examples.js';
 
 const build = { Cluster, workshop: Workshop.shared(), compile };
 
-const CASES = distinctCases(releasesWith('behaviour.jsonl'), (release) =>
+const RELEASES = releasesWith('behaviour.jsonl');
+
+const CASES = distinctCases(RELEASES, (release) =>
   rows(release, 'behaviour.jsonl').map((row) => ({
     ...row,
     isOlderText: release === '4b4f5f8' && row.kind === 'text',
