@@ -16,7 +16,7 @@ declare global {
 const TOOLS = [
   'react@19.3.1',
   'react-dom@19.3.1',
-  'preact@11.3.0',
+  'preact@11.3.1',
   'vue@3.5.49',
   'svelte@5.66.0',
   '@mdx-js/mdx@3.2.1',
