@@ -3,6 +3,7 @@
 import {
   appendFileSync,
   copyFileSync,
+  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -36,9 +37,11 @@ const INPUTS = [
 ];
 
 /**
- * The wasm modules. `stem` names the wasm file and its types, `glue` the script that instantiates it; the cargo profile and the
+ * The wasm modules. `stem` names the wasm file and its types, `glue` the script that instantiates it; `optLevel` and the
  * runs of wasm-opt say whether it is to be small or fast. A quick build uses `quickFeatures`, if given, instead of `features`, and
  * copies the module `quickCopyOf` instead of compiling.
+ *
+ * `optLevel` overrides the profile `release`. A profile for each module would compile the macros and their dependencies again.
  *
  * In the workshop there is an engine, too: one with the consistency checkers, for the few clusters that need them.
  */
@@ -46,7 +49,8 @@ export const MODULES = [
   {
     name: 'engine',
     crate: 'raft-wasm',
-    profile: 'engine',
+    // The engine is part of a page's first load. "z" would save another 7%, and run a third slower.
+    optLevel: 's',
     // Less inlining than the default saves about 5% of the download, at no measurable cost.
     // The first run keeps the names of functions, and the second sorts by them: similar code compresses 3% better side by side.
     optimizerRuns: [
@@ -61,7 +65,7 @@ export const MODULES = [
   {
     name: 'workshop',
     crate: 'raft-wasm',
-    profile: 'release',
+    optLevel: 3,
     // The compiler has made it fast: after higher levels, which take much longer, simulator and explorer ran no faster.
     optimizerRuns: [['-O1']],
     features: 'engine,workshop',
@@ -72,7 +76,8 @@ export const MODULES = [
   {
     name: 'node',
     crate: 'raft-node-wasm',
-    profile: 'node',
+    // `RaftNode` is meant for other people's pages, so it is as small as possible.
+    optLevel: 'z',
     optimizerRuns: [['-Oz', '--one-caller-inline-max-function-size=30']],
     features: '',
     stem: 'raft_node',
@@ -155,20 +160,35 @@ export const fetchCrates = () =>
  */
 export async function buildWasm({ quick = false, withoutDebug = false } = {}) {
   const print = printOf(quick);
-  const builds = MODULES.map((module) => () => buildModule(module, print, quick));
-  const inTurn = async () => {
-    for (const build of builds) await build();
-  };
-  // Link-time optimisation keeps one core busy per module. Quick builds use all cores, but not all the time, so xtask is
-  // compiled beside them.
+  const modules = MODULES.map((module) => () => buildModule(module, print, quick));
+  const debugModule = async () => withoutDebug || buildDebugModule(quick);
   const needsXtask = !MODULES.every(({ name }) => isCurrent(name, print, []));
-  await together(...(quick ? [inTurn] : builds), async () => needsXtask && run('cargo', ['build', ...XTASK]));
-  if (!withoutDebug) await buildDebugModule(quick);
+  const buildXtask = async () => needsXtask && run('cargo', ['build', ...XTASK]);
+  // A compiler does not use all cores all the time, so xtask is compiled beside the modules. In a release, so is the debug
+  // engine. In a quick build, it shares its profile with the others.
+  if (quick) await together(() => inTurn([...modules, debugModule]), buildXtask);
+  else await together(...modules, () => inTurn([buildXtask, debugModule]));
+}
+
+/** @param {(() => Promise<unknown>)[]} works */
+async function inTurn(works) {
+  for (const work of works) await work();
+}
+
+/** The compilation that began last. The engine and the workshop are one crate, so Cargo writes both to the same file. */
+let lastCompilation = Promise.resolve();
+
+/** @param {() => Promise<void>} compile */
+function afterOtherCompilations(compile) {
+  lastCompilation = lastCompilation.then(compile, compile);
+  return lastCompilation;
 }
 
 const compiler = () => ask('rustc', ['-vV']);
 
-const printOf = (quick) => fingerprint(INPUTS, [compiler(), quick]);
+/** A release also depends on the version of wasm-opt. */
+const printOf = (quick) =>
+  fingerprint(quick ? INPUTS : [...INPUTS, 'node_modules/binaryen/package.json'], [compiler(), quick]);
 
 const draftOf = ({ name }) => join(target, 'glue', name);
 
@@ -197,14 +217,18 @@ const buildModule = (module, print, quick) =>
  * @param {boolean} quick
  */
 async function compileModule(module, quick) {
-  const { crate, optimizerRuns, stem, glue } = module;
+  const { crate, optLevel, optimizerRuns, stem, glue } = module;
   const features = (quick && module.quickFeatures) || module.features;
-  const profile = quick ? 'quick' : module.profile;
+  const profile = quick ? 'quick' : 'release';
+  const level = quick ? [] : ['--config', `profile.release.opt-level=${JSON.stringify(optLevel)}`];
   const { args, env } = wasmCargo({ quick });
   const chosen = ['--no-default-features', '--features', features];
-  await run('cargo', ['build', '--profile', profile, '-p', crate, ...chosen, ...args], { env });
-
-  const built = join(target, TRIPLE, profile, `${crate.replaceAll('-', '_')}.wasm`);
+  const file = `${crate.replaceAll('-', '_')}.wasm`;
+  const built = join(draftOf(module), file);
+  await afterOtherCompilations(async () => {
+    await run('cargo', ['build', '--profile', profile, ...level, '-p', crate, ...chosen, ...args], { env });
+    cpSync(join(target, TRIPLE, profile, file), built);
+  });
   await xtask('bindgen', built, draftOf(module), stem, glue);
   if (quick) return;
   const wasm = join(draftOf(module), `${stem}_bg.wasm`);
