@@ -138,6 +138,7 @@ class Reader<N extends readonly string[]> {
   /** Where each field is in a record. */
   readonly offsets: Fields<N>;
   readonly #fields: [name: N[number], offset: number][];
+  readonly #blank: Fields<N>;
 
   constructor(names: N, layout: readonly string[], part: string) {
     this.width = layout.length;
@@ -147,6 +148,7 @@ class Reader<N extends readonly string[]> {
       return [name, offset];
     });
     this.offsets = Object.fromEntries(this.#fields) as Fields<N>;
+    this.#blank = Object.fromEntries(names.map((name) => [name, 0])) as Fields<N>;
   }
 
   /** Updates a record that was decoded from the same position of `before`. Most fields do not change between frames. */
@@ -158,7 +160,7 @@ class Reader<N extends readonly string[]> {
   }
 
   blank(): Fields<N> {
-    return Object.fromEntries(this.#fields.map(([name]) => [name, 0])) as Fields<N>;
+    return { ...this.#blank };
   }
 }
 
@@ -201,17 +203,20 @@ export interface FrameParts {
 
 /** Returns the array that a frame with `FRAME_LAYOUT` decodes. */
 export function encodeFrame({ header, servers, messages, progress, link }: FrameParts): Float64Array {
-  const data: number[] = [];
-  const push = (names: readonly string[], record: Partial<Record<string, number>> = {}) => {
-    for (const name of names) data.push(record[name] ?? 0);
-  };
   const n = servers.length;
+  const pairs = n * n * (PROGRESS.length + LINK.length);
+  const data = new Float64Array(HEADER.length + n * SERVER.length + pairs + messages.length * MESSAGE.length);
+  let base = 0;
+  const push = (names: readonly string[], record?: Partial<Record<string, number>>) => {
+    if (record) for (let i = 0; i < names.length; i++) data[base + i] = record[names[i] as string] ?? 0;
+    base += names.length;
+  };
   push(HEADER, { ...header, servers: n, messages: messages.length });
   for (const server of servers) push(SERVER, server);
   for (let a = 1; a <= n; a++) for (let b = 1; b <= n; b++) push(PROGRESS, progress?.(a, b));
   for (let a = 1; a <= n; a++) for (let b = 1; b <= n; b++) push(LINK, link?.(a, b));
   for (const message of messages) push(MESSAGE, message);
-  return new Float64Array(data);
+  return data;
 }
 
 const NOTHING = new Float64Array();
