@@ -38,7 +38,10 @@ describe.skipIf(!supportedGo())('the simulated runtime', () => {
     expect(trace(noisy)).toEqual(trace(plain));
   });
 
-  test('a second installation of Go that shares the cache gives the same trace', { tags: 'full' }, async () => {
+  // It compiles Go's standard library once more, so CI leaves it out.
+  test('a second installation of Go that shares the cache gives the same trace', {
+    tags: ['full', 'release'],
+  }, async () => {
     const root = join(folder, 'second-go');
     symlinkSync(findGo().root, root);
     const second = join(folder, 'second.test');

@@ -1,7 +1,6 @@
 // Draws the view `rows` for the captions of a story. Semicolons separate the lines of its text.
 
 import { runsIn } from '../src/publish/bake/recording.js';
-import { record } from '../src/publish/markdown/recorder.js';
 import { LIGHT } from '../src/publish/poster/colours.js';
 import { stillOf } from '../src/publish/poster/moment.js';
 import { readFigure } from '../src/publish/record-figure.js';
@@ -11,6 +10,7 @@ import { endOf, limitAt, momentAt, type Story } from '../src/scenario/presentati
 import { moveTo } from '../src/store/playback/pacing.js';
 import { pacedRun } from '../src/store/playback/run-ahead.js';
 import { drawRows, type RowsDrawing, type RowsScene } from '../src/views/rows/rows.js';
+import { record } from './recordings.js';
 
 export const sourceOf = (text: string) => `show rows caption\n${text.replace(/^show .*/m, '').replaceAll('; ', '\n')}`;
 

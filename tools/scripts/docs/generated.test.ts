@@ -45,9 +45,14 @@ test('every page with generated text has a generator', () => {
   expect(pages.sort()).toEqual(Object.keys(GENERATORS));
 });
 
+const ENTRIES = ['grader', 'raft-contrast', 'devtools', 'raft-playground', 'engine', 'node', 'workshop'];
+/** One run of the compiler gives them all. */
+let references: Record<string, string> | undefined;
+
 /** The reference of the entry point `www/src/ENTRY.ts`. */
 function api(entry: string): string {
-  const text = apiReferences([entry])[entry];
+  references ??= apiReferences(ENTRIES);
+  const text = references[entry];
   if (!text) throw new Error(`${entry} has no reference`);
   return text;
 }

@@ -546,10 +546,13 @@ test('a session that 172bb09 stored opens with its runs, branches and draft', { 
   expect(problems).toEqual([]);
 });
 
-test.for(releasesWith('session.json').slice(1))(
-  'a session that %s stored opens with its branches',
-  { tags: 'quick' },
-  async (release) => {
+/** The first release of each set of fields that a session's runs have had. CI leaves out the others. */
+const WITH_NEW_FIELDS = ['4b4f5f8', '3c1017a', 'd17e570c', '9632b105', 'e4ed7c4e'];
+
+for (const release of releasesWith('session.json').slice(1))
+  test(`a session that ${release} stored opens with its branches`, {
+    tags: WITH_NEW_FIELDS.includes(release) ? ['quick'] : [],
+  }, async () => {
     const fixture = new URL(`../../fixtures/${release}/session.json`, import.meta.url);
     const { session, traceHash } = JSON.parse(readFileSync(fixture, 'utf8'));
     // A session is restored only at the address at which it was stored.
@@ -561,8 +564,7 @@ test.for(releasesWith('session.json').slice(1))(
     }));
     expect(found).toEqual({ traceHash, branches: 2 });
     expect(problems).toEqual([]);
-  },
-);
+  });
 
 /** Loads the page again with something else in its session. */
 async function reloadWith(change: object): Promise<void> {

@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
+import { record } from '../../testing/recordings.js';
 import { emptyChunksIn } from '../analysis/cluster/empty-chunks.js';
 import { explainMessage } from '../shell/explanations/explain.js';
 import { drawRows } from '../views/rows/rows.js';
 import { messagesAtRest } from '../views/shared/cluster/at-rest.js';
-import { record } from './markdown/recorder.js';
 import { stillAt } from './picture/picture.js';
 import { LIGHT } from './poster/colours.js';
 import { ringScene } from './poster/ring/ring.js';

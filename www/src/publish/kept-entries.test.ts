@@ -1,6 +1,7 @@
 // How the views draw entries that are kept beside a snapshot, and a snapshot that is being restored. Semicolons separate lines.
 
 import { expect, test } from 'vitest';
+import { record } from '../../testing/recordings.js';
 import type { Mark } from '../ui/graphics/marks.js';
 import { measure } from '../ui/graphics/text.js';
 import type { Language } from '../util/language.js';
@@ -9,7 +10,6 @@ import { drawRows } from '../views/rows/rows.js';
 import { sequenceOf, traceOf } from '../views/sequence/rows.js';
 import { describeRows } from '../views/sequence/sequence.js';
 import { snapshotProgress } from '../views/shared/cluster/facts.js';
-import { record } from './markdown/recorder.js';
 import { stillAt } from './picture/picture.js';
 import { LIGHT } from './poster/colours.js';
 import { drawLogs, figureLogs } from './poster/logs/logs.js';

@@ -1,6 +1,7 @@
 // What the rows and the ring draw for `note` and `hide`. ` / ` separates lines.
 
 import { describe, expect, test } from 'vitest';
+import { record } from '../../testing/recordings.js';
 import { displayOf } from '../scenario/presentation/display.js';
 import type { Mark, TextMark } from '../ui/graphics/marks.js';
 import { measure } from '../ui/graphics/text.js';
@@ -9,7 +10,6 @@ import { noteRoomPx } from '../views/ring/labels/note-lane.js';
 import { distanceTo, overlap } from '../views/ring/labels/placement.js';
 import { layOutStep } from '../views/rows/layout/step.js';
 import { drawRows, rowsHeight } from '../views/rows/rows.js';
-import { record } from './markdown/recorder.js';
 import { figureWarnings } from './markdown/warnings.js';
 import { pictureOf, stillAt } from './picture/picture.js';
 import { LIGHT } from './poster/colours.js';

@@ -2,13 +2,13 @@
 
 import { expect, test } from 'vitest';
 import { openCluster } from '../../testing/open-cluster.js';
+import { record } from '../../testing/recordings.js';
 import { en } from '../i18n/en/index.js';
 import { describeStep } from '../narration/steps/describe-step.js';
 import { captionMoments } from '../store/playback/run-ahead.js';
 import type { Mark } from '../ui/graphics/marks.js';
 import { drawRows } from '../views/rows/rows.js';
 import { sequenceOf, traceOf } from '../views/sequence/rows.js';
-import { record } from './markdown/recorder.js';
 import { stillAt } from './picture/picture.js';
 import { LIGHT } from './poster/colours.js';
 import { drawRing } from './poster/ring/ring.js';

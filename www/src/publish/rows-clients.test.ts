@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { CLIENT_STORIES } from '../../testing/client-stories.js';
+import { record } from '../../testing/recordings.js';
 import { draw, drawAll, drawLast, open, stepsOf, textsOf } from '../../testing/rows-drawings.js';
 import type { RowsDrawing, RowsScene } from '../views/rows/rows.js';
 import { runsIn } from './bake/recording.js';
-import { record } from './markdown/recorder.js';
 import { LIGHT } from './poster/colours.js';
 import { stillOf } from './poster/moment.js';
 import { readFigure } from './record-figure.js';

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { blocksOf, EXAMPLE_FILES } from '../../../../tools/scripts/docs/source.mjs';
 import { openCluster } from '../../../testing/open-cluster.js';
+import { record } from '../../../testing/recordings.js';
 import { sampledInCi } from '../../../testing/sized.js';
 import { emptyChunksIn } from '../../analysis/cluster/empty-chunks.js';
 import { repeatedRepliesIn } from '../../analysis/cluster/repeated-replies.js';
@@ -17,7 +18,6 @@ import { parse } from '../../scenario/text-form/parser/parse.js';
 import { captionMoments } from '../../store/playback/run-ahead.js';
 import type { Language } from '../../util/language.js';
 import { sequenceOf, traceOf } from '../../views/sequence/rows.js';
-import { record } from '../markdown/recorder.js';
 import { captionNumbers, momentLayout, type RecordedFigure, stillAt } from '../picture/picture.js';
 
 /** The start of each name, which no other text of a figure has. A number follows it. */

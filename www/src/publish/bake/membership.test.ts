@@ -9,9 +9,9 @@ import {
   TWO_LEADERS,
   textOf,
 } from '../../../testing/membership-scenes.js';
+import { record } from '../../../testing/recordings.js';
 import { testSample } from '../../../testing/sample.js';
 import type { Language } from '../../util/language.js';
-import { record } from '../markdown/recorder.js';
 import { pictureOf } from '../picture/picture.js';
 import { all, parseHtml } from './page/html.js';
 

@@ -3,9 +3,9 @@
 import { textContent } from 'domutils';
 import { expect, test } from 'vitest';
 import { problemsOf } from '../../../app/embed-builder/text/problems.js';
+import { record } from '../../../testing/recordings.js';
 import { DRAWING_ROOM } from '../../figure/layout/rows-room.js';
 import { suggest } from '../../scenario/text-form/completion.js';
-import { record } from '../markdown/recorder.js';
 import { drawPictures } from '../picture/picture-renderer.js';
 import { rowsSizeOf } from './first-view.js';
 import { all, parseHtml } from './page/html.js';

@@ -2,10 +2,10 @@
 
 import { textContent } from 'domutils';
 import { describe, expect, test } from 'vitest';
+import { record } from '../../../testing/recordings.js';
 import { measure, wrapped } from '../../ui/graphics/text.js';
 import { generatedFiles, type PagePlan, planPage, writePage } from '../bake/index.js';
 import { all, parseHtml } from '../bake/page/html.js';
-import { record } from '../markdown/recorder.js';
 import { LIGHT } from '../poster/colours.js';
 import { captionNumbers, type PictureOptions, pictureOf } from './picture.js';
 

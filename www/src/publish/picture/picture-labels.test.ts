@@ -2,10 +2,10 @@
 
 import { textContent } from 'domutils';
 import { describe, expect, test } from 'vitest';
+import { record } from '../../../testing/recordings.js';
 import { fromTheRight } from '../../ui/graphics/direction.js';
 import { measure } from '../../ui/graphics/text.js';
 import { all, parseHtml } from '../bake/page/html.js';
-import { record } from '../markdown/recorder.js';
 import { hasLabel } from './picture-numbers.js';
 import { type DrawOptions, drawPictures } from './picture-renderer.js';
 

@@ -3,13 +3,13 @@
 import { textContent } from 'domutils';
 import { expect, test } from 'vitest';
 import { randomOf } from '../../../../course/grader/simulation/random.js';
+import { record } from '../../../testing/recordings.js';
 import { sized } from '../../../testing/sized.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import { figureOf } from '../../shell/markup.js';
 import { measure } from '../../ui/graphics/text.js';
 import { all, parseHtml } from '../bake/page/html.js';
 import { asElement, runsIn } from '../bake/recording.js';
-import { record } from '../markdown/recorder.js';
 import { LIGHT } from '../poster/colours.js';
 import { drawLogs, drawPosterLogs, MAX_INDEXES } from '../poster/logs/logs.js';
 import { stillOf } from '../poster/moment.js';

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { captionCount, POSTS, randomStory } from '../../../testing/figure-stories.js';
+import { record } from '../../../testing/recordings.js';
 import { sized } from '../../../testing/sized.js';
 import { measure } from '../../ui/graphics/text.js';
 import { cellPxOf, INSET, LOW_ROW_PX } from '../../views/logs/post/plan.js';
@@ -9,7 +10,6 @@ import { serverPosition } from '../../views/ring/geometry/geometry.js';
 import { distanceTo, overlap, touches } from '../../views/ring/labels/placement.js';
 import { runsIn } from '../bake/recording.js';
 import { sizeOf } from '../bake/size.js';
-import { record } from '../markdown/recorder.js';
 import { stillAt } from '../picture/picture.js';
 import { figureLogs } from './logs/logs.js';
 import { ringScene } from './ring/ring.js';
@@ -25,8 +25,16 @@ const HARD = {
   'nine servers, ten keys and three clients': `servers frankfurt-replica-1 frankfurt-replica-2 乌鲁木齐数据中心 d e f g h i\nelect d\n${writes(10, 'key#')}\nwrite y = 2 as bob\nread y as carol\n> Three.\nisolate d\nwrite y = 3 to d\nelect f\nwrite y = 4 to f as bob\nhighlight quorums\n> Split.\nheal\nhighlight state\n> Healed.`,
 };
 
-/** The views of each caption, in a column of 680 px and on a phone. */
-async function captionsOf(text: string) {
+const laidOut = new Map<string, ReturnType<typeof layOut>>();
+
+/** The views of each caption, in a column of 680 px and on a phone. Several tests read those of one text. */
+function captionsOf(text: string) {
+  const captions = laidOut.get(text) ?? layOut(text);
+  laidOut.set(text, captions);
+  return captions;
+}
+
+async function layOut(text: string) {
   const recorded = await record(text);
   const { figure } = stillAt(recorded, undefined, 'en');
   const { ring, logs } = sizeOf(runsIn(recorded.recording), figure, '', false, 'en').heights;

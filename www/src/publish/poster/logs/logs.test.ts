@@ -1,8 +1,8 @@
 // The columns and the legend of the logs in a post.
 
 import { expect, test } from 'vitest';
+import { record } from '../../../../testing/recordings.js';
 import { placeLegend } from '../../../views/logs/post/legend.js';
-import { record } from '../../markdown/recorder.js';
 import { pictureOf, stillAt } from '../../picture/picture.js';
 import { recordFigure } from '../../record-figure.js';
 import type { Block } from '../blocks.js';

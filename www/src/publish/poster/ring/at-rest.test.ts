@@ -1,12 +1,12 @@
 // The replies that a figure and its poster draw at a caption.
 
 import { expect, test } from 'vitest';
+import { record } from '../../../../testing/recordings.js';
 import { MESSAGE_KIND } from '../../../engine/frame.js';
 import type { FigureOptions } from '../../../scenario/presentation/figure.js';
 import { figureOf } from '../../../shell/markup.js';
 import { messagesAtRest } from '../../../views/shared/cluster/at-rest.js';
 import { asElement, runsIn } from '../../bake/recording.js';
-import { record } from '../../markdown/recorder.js';
 import { stillOf } from '../moment.js';
 import type { PosterMoment } from '../view.js';
 

@@ -1,13 +1,13 @@
 // A ring that is short of room still does not mislead. A figure paints the same scene as its poster.
 
 import { describe, expect, test } from 'vitest';
+import { record } from '../../../../testing/recordings.js';
 import { shownValues } from '../../../../testing/shown-values.js';
 import { minimumSize, serverPosition } from '../../../views/ring/geometry/geometry.js';
 import { distance, firstWall } from '../../../views/ring/geometry/walls.js';
 import { type Box, distanceTo, overlap } from '../../../views/ring/labels/placement.js';
 import { countKey } from '../../../views/ring/messages/flights.js';
 import { NOTE } from '../../../views/ring/states.js';
-import { record } from '../../markdown/recorder.js';
 import { stillAt } from '../../picture/picture.js';
 import type { PosterMoment } from '../view.js';
 import { ringScene } from './ring.js';

@@ -2,9 +2,9 @@
 
 import { textContent } from 'domutils';
 import { describe, expect, test } from 'vitest';
+import { record } from '../../../../testing/recordings.js';
 import { firstViewOf } from '../../bake/first-view.js';
 import { all, parseHtml } from '../../bake/page/html.js';
-import { record } from '../../markdown/recorder.js';
 import { pictureOf } from '../../picture/picture.js';
 import { LIGHT } from '../colours.js';
 
