@@ -54,14 +54,15 @@ main(async () => {
       if (!plan.rust) return;
       await check('cargo fmt', rust.format);
       await check('clippy', () => rust.clippyHost(false));
-      await check('Rust tests', () => rust.tests(false));
-      if (plan.sim) await check('tests inside raft-sim/src', rust.simUnitTests);
+      await check('tests of raft-core', rust.coreTests);
+      await check('tests of raft-sim', rust.simTests);
+      if (plan.crateSource) await check('tests inside the crates', rust.unitTests);
       if (plan.xtask) await check('clippy for xtask', rust.clippyXtask);
       if (plan.xtask) await check('tests of xtask', rust.xtaskTests);
     },
     async () => tested.length > 0 && check('unit tests', unitTests),
   );
-  console.log(`\n${tally.passed} passed, ${tally.failed} failed`);
+  tally.report();
   console.log(
     `Left out: ${new Intl.ListFormat('en-GB').format(plan.leftOut)}. \`npm test\` and \`npm run test:ci\` run them.`,
   );

@@ -14,5 +14,5 @@ if (chosen.length === 0) {
 
 const tally = new Tally();
 for (const [name, group] of chosen) await tally.check(name, () => group(args));
-console.log(`\n${tally.passed} passed, ${tally.failed} failed`);
+tally.report();
 process.exitCode = tally.failed > 0 ? 1 : 0;

@@ -7,7 +7,7 @@ import { requireRust } from './build/prerequisites.mjs';
 import { Missing, main, step } from './build/step.mjs';
 import { ensureBrowser } from './checks/browsers.mjs';
 import { buildRaftSim } from './checks/rust-checks.mjs';
-import { inChromium } from './checks/web-checks.mjs';
+import { quickInChromium } from './checks/web-checks.mjs';
 
 main(async () => {
   if (!existsSync(join(dist, 'index.html'))) throw new Missing('There is no dist/ to test: run `npm run build` first.');
@@ -15,5 +15,5 @@ main(async () => {
   await requireRust();
   await buildRaftSim(false);
   await ensureBrowser('chromium');
-  await step('end-to-end tests in Chromium', inChromium);
+  await step('end-to-end tests in Chromium', quickInChromium);
 });

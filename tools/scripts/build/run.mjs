@@ -66,7 +66,13 @@ export function run(program, args = [], { env = {}, cwd = root, timeoutMs, inher
 /** `npm run` exports a user's `allow-scripts`, and an install by npm 11.17 to 12.0 refuses it from the environment. */
 const INNER_NPM = { npm_config_allow_scripts: undefined };
 
-/** Runs a program that an npm package brings along. */
+/**
+ * Runs a program that an npm package brings along.
+ *
+ * @param {string} name
+ * @param {string[]} args
+ * @param {Parameters<typeof run>[2] & { from?: string }} [options] `from` is the package, if it has another name.
+ */
 export function runTool(name, args, { from = name, ...options } = {}) {
   const { bin } = JSON.parse(readFileSync(at('node_modules', from, 'package.json'), 'utf8'));
   const file = typeof bin === 'string' ? bin : bin[name];

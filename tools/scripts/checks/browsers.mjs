@@ -85,6 +85,14 @@ export function ensureBrowser(name) {
   });
 }
 
+/** Installs Chromium's headless shell where apt knows it. The tests can do without it. */
+export const tryHeadlessShell = () =>
+  step(BROWSERS.shell.title, async (note) => {
+    const { package: debian } = BROWSERS.shell;
+    if (!findBrowser('shell') && canInstall() && ask('apt-cache', ['show', debian])) await aptInstall([debian]);
+    note(findBrowser('shell') ? 'ready' : 'not available, so the tests use the whole Chromium');
+  });
+
 /** The package's name in Debian 12, and in Ubuntu 26.04. */
 const WEBKIT_DRIVERS = ['webkit2gtk-driver', 'webkitgtk-webdriver'];
 

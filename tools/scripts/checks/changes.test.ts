@@ -33,7 +33,7 @@ test('the line of a failed test is printed while its runner is still running', a
   vi.restoreAllMocks();
 });
 
-test('a change inside raft-sim/src runs the tests in that folder, which the quick tier leaves out', () => {
-  expect(planChecks(['raft-sim/src/parts/disk.rs']).sim).toBe(true);
-  expect(planChecks(['raft-sim/tests/main.rs']).sim).toBe(false);
+test('a change inside the source of a library runs the tests in that folder', () => {
+  expect(planChecks(['raft-sim/src/parts/disk.rs']).crateSource).toBe(true);
+  expect(planChecks(['raft-sim/tests/main.rs']).crateSource).toBe(false);
 });

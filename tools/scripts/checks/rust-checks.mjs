@@ -1,14 +1,18 @@
 // Checks of the Rust crates.
 
 import { mkdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
+import { listFolder } from '../build/folders.mjs';
 import { at, target } from '../build/paths.mjs';
 import { ask, run } from '../build/run.mjs';
 import { step } from '../build/step.mjs';
 import { MODULES, wasmCargo, XTASK } from '../build/wasm.mjs';
 import { lint } from './rust-lints.mjs';
 
-/** The published libraries. */
+/**
+ * The published libraries. Every native command selects both, as plain `cargo test` does. One alone would give the dependencies
+ * other features, and they would be compiled again.
+ */
 const LIBRARIES = ['-p', 'raft-core', '-p', 'raft-sim'];
 
 /**
@@ -74,52 +78,54 @@ const REVIEWED = { env: { INSTA_UPDATE: 'no' } };
 /** The line with which nextest, or Cargo's own runner, reports a failure when it happens. */
 const FAILED_TEST = /^ *(FAIL|TIMEOUT|SIG[A-Z]+) \[|^test .* FAILED$/;
 
-/**
- * Slow tests are marked `#[ignore = "full tier"]`. Those of the nightly tier are left to `sweeps`. The tests inside
- * raft-sim/src compile that crate a second time, so the quick tier has `simUnitTests` for them.
- *
- * @param {boolean} full
- * @param {string} [crate] In the quick tier: only the tests of this crate.
- */
-export async function tests(full, crate) {
-  const runner = hasNextest()
+/** The arguments of Cargo that run tests, and those that add the slow tests but not the nightly ones. */
+const testRunner = () =>
+  hasNextest()
     ? {
-        command: ['nextest', 'run', '--status-level=pass', '--failure-output=final'],
+        command: ['nextest', 'run', '--no-fail-fast', '--status-level=pass', '--failure-output=final'],
         slow: ['--run-ignored=all', '-E', 'not test(nightly_)'],
       }
-    : { command: ['test'], slow: ['--', '--include-ignored', '--skip', 'nightly_'] };
-  /** @type {(...args: string[]) => Promise<string>} */
-  const test = (...args) =>
-    run('cargo', [...runner.command, '--no-fail-fast', ...args], { ...REVIEWED, echo: FAILED_TEST });
-  const packages = crate ? ['-p', crate] : tested(full);
-  const hasCore = packages.includes('raft-core');
-  // A test runs this example, and Cargo builds no example once targets are selected.
-  if (hasCore) await run('cargo', ['build', ...packages, '--example', 'kv_cluster']);
-  if (full) return test(...packages, '--lib', '--bins', '--tests', ...runner.slow);
-  const integration = await test(...packages, '--test', '*');
-  return hasCore ? integration + (await test('-p', 'raft-core', '--lib')) : integration;
+    : { command: ['test', '--no-fail-fast'], slow: ['--', '--include-ignored', '--skip', 'nightly_'] };
+
+const TEST_OPTIONS = { ...REVIEWED, echo: FAILED_TEST };
+
+/** A test runs this example, and Cargo builds no example once targets are selected. */
+const EXAMPLE = ['--example', 'kv_cluster'];
+
+/** The integration tests of raft-core. They have a low priority, and use the cores that the build of the site leaves idle. */
+export async function coreTests() {
+  const targets = listFolder(at('raft-core/tests')).flatMap((name) => ['--test', basename(name, '.rs')]);
+  await run('nice', ['cargo', 'build', ...LIBRARIES, ...EXAMPLE], { title: 'cargo build --example kv_cluster' });
+  const args = ['cargo', ...testRunner().command, ...LIBRARIES, ...targets];
+  return run('nice', args, { ...TEST_OPTIONS, title: args.join(' ') });
+}
+
+export const simTests = () => run('cargo', [...testRunner().command, ...LIBRARIES, '--test', 'all'], TEST_OPTIONS);
+
+/** The tests inside `src`. They compile raft-sim a second time, and run so briefly that optimising it would not pay. */
+export const unitTests = () =>
+  run(
+    'cargo',
+    ['test', '--no-fail-fast', ...LIBRARIES, '--lib', '--config', 'profile.dev.package.raft-sim.opt-level=0'],
+    TEST_OPTIONS,
+  );
+
+/** All tests but the doc tests. Slow ones are marked `#[ignore = "full tier"]`, and the nightly ones are left to `sweeps`. */
+export async function allTests() {
+  const { command, slow } = testRunner();
+  await run('cargo', ['build', ...tested(true), ...EXAMPLE]);
+  return run('cargo', [...command, ...tested(true), '--lib', '--bins', '--tests', ...slow], TEST_OPTIONS);
 }
 
 /**
- * The tests inside raft-sim/src. The packages are those of `tests`, so that features match.
- *
- * @param {string} [crate]
- */
-export const simUnitTests = (crate) =>
-  run('cargo', ['test', '--no-fail-fast', ...(crate ? ['-p', crate] : LIBRARIES), '--lib'], {
-    ...REVIEWED,
-    echo: FAILED_TEST,
-  });
-
-/**
- * The program `raft-sim` with the features that the tests give it: after them there is nothing left to build.
+ * Compiles the tests of raft-sim, and with them the program `raft-sim`, which some browser tests compare with the page.
  *
  * @param {boolean} full
  */
 export const buildRaftSim = (full) =>
-  step('program raft-sim', async (note) => {
+  step('raft-sim and its tests', async (note) => {
     await run('cargo', ['test', ...tested(full), '--no-run', '--test', 'all']);
-    note('ready');
+    note('compiled');
   });
 
 /**
@@ -143,13 +149,8 @@ export function sweeps(filters) {
   ]);
 }
 
-/**
- * With the packages of `tests`: others would choose other features, and everything would be built again.
- *
- * @param {boolean} full
- * @param {string} [crate]
- */
-export const docTests = (full, crate) => run('cargo', ['test', ...(crate ? ['-p', crate] : tested(full)), '--doc']);
+/** @param {boolean} full */
+export const docTests = (full) => run('cargo', ['test', ...tested(full), '--doc']);
 
 export const documentation = () =>
   lint((flags) => run('cargo', ['doc', ...LIBRARIES, '--no-deps'], { env: { RUSTDOCFLAGS: flags.join(' ') } }));
@@ -177,7 +178,10 @@ export async function lintBenchmarkPeer() {
   );
 }
 
-/** Links raft-core, with every feature, into a program that cannot also hold the standard library. */
+/**
+ * Links raft-core, with every feature, into a program that cannot also hold the standard library. It is built alone, so that
+ * its dependencies have only the features that it asks for.
+ */
 export async function noStd() {
   const options = ['--all-features', '--profile', 'xtask', '--message-format=json', '-q'];
   const messages = await run('cargo', ['build', '-p', 'raft-core', ...options]);

@@ -1,8 +1,9 @@
 // Counts what passed and failed, and prints one line for each check. A test runner's slowest files follow that line.
 
 import { CommandFailed } from '../build/run.mjs';
-import { explanation, print, step } from '../build/step.mjs';
+import { explanation, print, step, stepTimes } from '../build/step.mjs';
 import { slowestFiles } from './slowest-files.mjs';
+import { timeTable } from './time-table.mjs';
 
 /** What test runners print about their tests: [pattern of the passed count, pattern of the failed count]. */
 const SUMMARIES = [
@@ -27,6 +28,8 @@ function countTests(output) {
 export class Tally {
   passed = 0;
   failed = 0;
+  /** @type {string[]} */
+  #skipped = [];
 
   /**
    * Runs one check. A test runner counts as many as it has tests, everything else counts one.
@@ -55,5 +58,22 @@ export class Tally {
     } finally {
       for (const line of slowestFiles(output)) print(`${line}\n`);
     }
+  }
+
+  /**
+   * Names a check that cannot run. It is not counted.
+   *
+   * @param {string} name
+   * @param {string} reason
+   */
+  skip(name, reason) {
+    this.#skipped.push(`Skipped: ${name}, because ${reason}.`);
+  }
+
+  /** Prints the skipped checks, the times of the steps, and the counts. */
+  report() {
+    const counts = `${this.passed} passed, ${this.failed} failed`;
+    const parts = [this.#skipped.join('\n'), timeTable(stepTimes, performance.now()), counts];
+    console.log(`\n${parts.filter(Boolean).join('\n\n')}`);
   }
 }

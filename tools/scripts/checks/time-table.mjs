@@ -25,6 +25,8 @@ export function timeTable(steps, totalMs) {
   ];
   const nameWidth = Math.max(...rows.map(([name = '']) => name.length));
   return rows
-    .map(([name = '', ...times]) => [name.padEnd(nameWidth), ...times.map((time) => time.padStart(TIME_WIDTH))].join(' '))
+    .map(([name = '', ...times]) =>
+      [name.padEnd(nameWidth), ...times.map((time) => time.padStart(TIME_WIDTH))].join(' '),
+    )
     .join('\n');
 }

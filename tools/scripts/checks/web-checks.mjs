@@ -1,11 +1,13 @@
 // Checks of the JavaScript and TypeScript code.
 
+import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
+import { listFolder } from '../build/folders.mjs';
 import { at, root } from '../build/paths.mjs';
 import { runTool } from '../build/run.mjs';
-import { ensureBrowser, findBrowser } from './browsers.mjs';
+import { findBrowser } from './browsers.mjs';
 
-export const QUICK_UNIT_TESTS = 'not full and not nightly';
+const QUICK_UNIT_TESTS = 'not full and not nightly';
 /** Without the tag `release`, seeded tests have their size for CI: see www/testing/sized.ts. */
 export const SLOW_UNIT_TESTS_IN_CI = 'full and not release and not nightly';
 
@@ -50,29 +52,45 @@ export const relatedUnitTests = (files) =>
 
 /** The test files that have slow tests too. @param {string} output Of `relatedUnitTests`. */
 export const filesWithSlowTests = (output) =>
-  [...output.matchAll(/^slow: (.+)$/gm)].map(([, file]) => relative(root, file)).sort();
+  [...output.matchAll(/^slow: (.+)$/gm)].map(([, file = '']) => relative(root, file)).sort();
 
-/** @param {boolean} full */
-export const unitTests = (full) => vitest('unit', full ? 'not nightly' : QUICK_UNIT_TESTS);
-
-/** @param {boolean} full */
-export const slowUnitTests = (full) => vitest('unit', full ? 'full and not nightly' : SLOW_UNIT_TESTS_IN_CI);
-
-/** One path through each feature, in the whole Chromium: the tests with the tag `quick`. */
-export const inChromium = () => vitest('e2e', 'quick');
-
-/** The other browser tests. They use the whole Chromium only where its headless shell cannot be had. */
-export async function inHeadlessShell() {
-  await ensureBrowser('shell').catch(() => {});
-  return vitest('e2e', 'not quick and not nightly', [], { CHROME_PATH: findBrowser('shell') ?? '' });
-}
+const TEST_FOLDERS = ['www', 'course', 'tools/scripts'];
 
 /**
- * The packed tarball, installed outside the repository. The quick tier takes the script tag and one test of each command.
+ * The test files that name a tag. Vitest would import every file to find it, which can take longer than the tests.
  *
- * @param {boolean} full
+ * @param {string} tag
  */
-export const inConsumers = (full) => vitest('package', full ? 'not nightly' : 'quick');
+function filesTagged(tag) {
+  const pattern = new RegExp(`@module-tag ${tag}\\b|\\btags: (\\[[^\\]]*)?'${tag}'`);
+  return TEST_FOLDERS.flatMap((folder) =>
+    listFolder(at(folder), { recursive: true }).map((name) => at(folder, name)),
+  ).filter((file) => /\.(test|spec)\.ts$/.test(file) && pattern.test(readFileSync(file, 'utf8')));
+}
+
+export const basicUnitTests = () => vitest('unit', `basic and ${QUICK_UNIT_TESTS}`, filesTagged('basic'));
+
+/** The other quick tests and the slow ones share one run, and with it their modules and their set-up. */
+export const otherUnitTests = () => vitest('unit', `(not basic and ${QUICK_UNIT_TESTS}) or (${SLOW_UNIT_TESTS_IN_CI})`);
+
+export const allUnitTests = () => vitest('unit', 'not nightly');
+
+/** Chromium's headless shell takes half the time of the whole browser, which the tests find where there is no shell. */
+const inShell = () => ({ CHROME_PATH: findBrowser('shell') ?? '' });
+
+export const basicInChromium = () => vitest('e2e', 'basic and quick', filesTagged('basic'));
+
+export const otherQuickInShell = () => vitest('e2e', 'not basic and quick', [], inShell());
+
+/** One path through each feature, in the whole browser that users have. */
+export const quickInChromium = () => vitest('e2e', 'quick');
+
+export const slowInShell = () => vitest('e2e', 'not quick and not nightly', [], inShell());
+
+/** The packed tarball, installed outside the repository: the script tag, and one test of each command. */
+export const quickInConsumers = () => vitest('package', 'quick', [], inShell());
+
+export const allInConsumers = () => vitest('package', 'not nightly');
 
 /** @param {boolean} all Otherwise the quick tests, which leaves the others to the nightly tier. */
 export const inFirefox = (all) => vitest('e2e-firefox', all ? 'not chromium' : 'quick and not chromium');

@@ -161,5 +161,6 @@ test
   .skipIf(quickBuildNotice(dist).length > 0)
   .for(['raft_wasm_bg.wasm', 'raft_workshop_bg.wasm', 'raft_node_bg.wasm', 'raft_debug_bg.wasm'])(
   '%s stays within its budget',
+  { tags: 'quick' },
   (name) => expectWithinBudget(name, [join(dist, name)]),
 );
