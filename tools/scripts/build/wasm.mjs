@@ -3,7 +3,6 @@
 import {
   appendFileSync,
   copyFileSync,
-  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -37,11 +36,9 @@ const INPUTS = [
 ];
 
 /**
- * The wasm modules. `stem` names the wasm file and its types, `glue` the script that instantiates it; `optLevel` and the
- * runs of wasm-opt say whether it is to be small or fast. A quick build uses `quickFeatures`, if given, instead of `features`, and
- * copies the module `quickCopyOf` instead of compiling.
- *
- * `optLevel` overrides the profile `release`. A profile for each module would compile the macros and their dependencies again.
+ * The wasm modules. `stem` names the wasm file and its types, `glue` the script that instantiates it; the cargo profile, its
+ * `overrides` and the runs of wasm-opt say whether it is to be small or fast.
+ * A quick build uses `quickFeatures`, if given, instead of `features`, and copies the module `quickCopyOf` instead of compiling.
  *
  * In the workshop there is an engine, too: one with the consistency checkers, for the few clusters that need them.
  */
@@ -49,8 +46,7 @@ export const MODULES = [
   {
     name: 'engine',
     crate: 'raft-wasm',
-    // The engine is part of a page's first load. "z" would save another 7%, and run a third slower.
-    optLevel: 's',
+    profile: 'small',
     // Less inlining than the default saves about 5% of the download, at no measurable cost.
     // The first run keeps the names of functions, and the second sorts by them: similar code compresses 3% better side by side.
     optimizerRuns: [
@@ -65,7 +61,7 @@ export const MODULES = [
   {
     name: 'workshop',
     crate: 'raft-wasm',
-    optLevel: 3,
+    profile: 'release',
     // The compiler has made it fast: after higher levels, which take much longer, simulator and explorer ran no faster.
     optimizerRuns: [['-O1']],
     features: 'engine,workshop',
@@ -76,8 +72,9 @@ export const MODULES = [
   {
     name: 'node',
     crate: 'raft-node-wasm',
-    // `RaftNode` is meant for other people's pages, so it is as small as possible.
-    optLevel: 'z',
+    profile: 'small',
+    // `RaftNode` is meant for other people's pages. A profile of its own would compile the macros and their dependencies again.
+    overrides: ['opt-level="z"'],
     optimizerRuns: [['-Oz', '--one-caller-inline-max-function-size=30']],
     features: '',
     stem: 'raft_node',
@@ -164,9 +161,9 @@ export async function buildWasm({ quick = false, withoutDebug = false } = {}) {
   const debugModule = async () => withoutDebug || buildDebugModule(quick);
   const needsXtask = !MODULES.every(({ name }) => isCurrent(name, print, []));
   const buildXtask = async () => needsXtask && run('cargo', ['build', ...XTASK]);
-  // A compiler does not use all cores all the time, so xtask is compiled beside the modules. In a release, so is the debug
-  // engine. In a quick build, it shares its profile with the others.
+  // Quick builds share one profile. They use all cores, but not all the time, so xtask is compiled beside them.
   if (quick) await together(() => inTurn([...modules, debugModule]), buildXtask);
+  // An optimised module keeps one core busy, and Cargo builds one module of a profile at a time.
   else await together(...modules, () => inTurn([buildXtask, debugModule]));
 }
 
@@ -175,14 +172,9 @@ async function inTurn(works) {
   for (const work of works) await work();
 }
 
-/** The compilation that began last. The engine and the workshop are one crate, so Cargo writes both to the same file. */
-let lastCompilation = Promise.resolve();
-
-/** @param {() => Promise<void>} compile */
-function afterOtherCompilations(compile) {
-  lastCompilation = lastCompilation.then(compile, compile);
-  return lastCompilation;
-}
+/** Cargo's arguments that change a profile. @type {(profile: string, settings?: string[]) => string[]} */
+const overriding = (profile, settings = []) =>
+  settings.flatMap((setting) => ['--config', `profile.${profile}.${setting}`]);
 
 const compiler = () => ask('rustc', ['-vV']);
 
@@ -217,18 +209,15 @@ const buildModule = (module, print, quick) =>
  * @param {boolean} quick
  */
 async function compileModule(module, quick) {
-  const { crate, optLevel, optimizerRuns, stem, glue } = module;
+  const { crate, optimizerRuns, stem, glue } = module;
   const features = (quick && module.quickFeatures) || module.features;
-  const profile = quick ? 'quick' : 'release';
-  const level = quick ? [] : ['--config', `profile.release.opt-level=${JSON.stringify(optLevel)}`];
+  const profile = quick ? 'quick' : module.profile;
   const { args, env } = wasmCargo({ quick });
   const chosen = ['--no-default-features', '--features', features];
-  const file = `${crate.replaceAll('-', '_')}.wasm`;
-  const built = join(draftOf(module), file);
-  await afterOtherCompilations(async () => {
-    await run('cargo', ['build', '--profile', profile, ...level, '-p', crate, ...chosen, ...args], { env });
-    cpSync(join(target, TRIPLE, profile, file), built);
-  });
+  const overrides = quick ? [] : overriding(profile, module.overrides);
+  await run('cargo', ['build', '--profile', profile, ...overrides, '-p', crate, ...chosen, ...args], { env });
+
+  const built = join(target, TRIPLE, profile, `${crate.replaceAll('-', '_')}.wasm`);
   await xtask('bindgen', built, draftOf(module), stem, glue);
   if (quick) return;
   const wasm = join(draftOf(module), `${stem}_bg.wasm`);
@@ -301,7 +290,7 @@ async function compileDebugModule(folder, { quick, dwarf }) {
   const { args, env } = wasmCargo({ quick, debug: true });
   const chosen = ['-p', 'raft-wasm', '--no-default-features', '--features', 'debug'];
   const settings = [...DEBUG_OVERRIDES, ...(quick ? FAST_TO_COMPILE : SMALL)];
-  const overrides = settings.flatMap((setting) => ['--config', `profile.quick.${setting}`]);
+  const overrides = overriding('quick', settings);
   try {
     await run('cargo', ['build', '--profile', 'quick', ...overrides, ...chosen, ...args], { env });
     const built = join(target, TRIPLE, 'quick', 'raft_wasm.wasm');
