@@ -11,7 +11,7 @@ test.for([
   expect(lengths(toPlainJson(text))).toEqual(lengths(text));
 });
 
-test.for(['[1,,]', '{ "a": 1 / 2 }', '{ "a": "open }', '[1 /* open ]', '// only a comment'])(
+test.for(['[1,,]', '{ "a": 1 / 2 }', '{ "a": "open }', '[1 /* open ]', '[1] /* open', '[1] /*/', '// only a comment'])(
   '%j is refused',
   (text) => {
     expect(() => parseJsonc(text)).toThrow(SyntaxError);

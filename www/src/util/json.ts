@@ -17,13 +17,16 @@ export function toPlainJson(text: string): string {
   let last = 0;
   while (scanner.getPosition() < text.length) {
     scanner.scan();
-    const token = text.slice(scanner.getTokenOffset(), scanner.getPosition()).replace(/^\/[/*].*/s, blank);
+    const token = text.slice(scanner.getTokenOffset(), scanner.getPosition()).replace(COMMENT, blank);
     if ((token === ']' || token === '}') && tokens[last] === ',') tokens[last] = ' ';
     if (token.trim()) last = tokens.length;
     tokens.push(token);
   }
   return tokens.join('');
 }
+
+/** A comment that is never closed stays in the text, so that the parser reports its position. */
+const COMMENT = /^\/\/.*|^\/\*.*\*\/$/s;
 
 const blank = (comment: string): string => comment.replace(/[^\r\n]/g, ' ');
 

@@ -7,8 +7,8 @@ const SNIFF_LENGTH = 20_000;
 
 /**
  * Whether a text is in the text form. JSON starts with a bracket or a quote, after any comments. An HTML page or an
- * empty text, which a web server may return, is not the text form either.
+ * empty text, which a web server may return, is not the text form either, and neither is a block comment that does not end.
  */
 export function isTextForm(text: string): boolean {
-  return /^[^{["<]/.test(toPlainJson(text.slice(0, SNIFF_LENGTH)).trim());
+  return /^(?![{["<]|\/\*)./s.test(toPlainJson(text.slice(0, SNIFF_LENGTH)).trim());
 }
