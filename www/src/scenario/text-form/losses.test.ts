@@ -68,3 +68,7 @@ test.for(['button', 'move'])('the %s Heal ends the loss that a button has set', 
   makeMove(cluster, { kind: 'write' });
   expect(cluster.history().at(-1)?.outcome).toBe('ok');
 });
+
+test.for(['S1 –> S3', 'S1—>S3', 'S1 −> S3'])('an arrow may have a dash, as in %s', async (link) => {
+  expect(await ratesOfLastLine(`loss ${link} 5%`)).toEqual(['1>3: 50']);
+});

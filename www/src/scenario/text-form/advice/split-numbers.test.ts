@@ -39,6 +39,8 @@ test.each([
   ['loss S1 S2 0,5%', 'loss S1 S2 0.5%'],
   ['clock S1 +1,500ms', 'clock S1 +1500ms'],
   ['clock S1 1,5%', 'clock S1 1.5%'],
+  ['clock S2 97,5%', 'clock S2 97.5%'],
+  ['clock S2 0,5%', 'clock S2 0.5%'],
   ['snapshot S1 1', 'snapshot S1 keep 1'],
   ['speed 0,5', 'speed 0.5'],
   ['end 1,5s', 'end 1.5s'],

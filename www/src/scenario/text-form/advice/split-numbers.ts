@@ -1,5 +1,6 @@
 // Errors for a number that the parser would read in two parts, or as a server: `restore S3 1,500ms` and `snapshot S1 2`.
 
+import { MAX_SERVERS } from '../../../engine.js';
 import { readCommand } from '../parser/commands.js';
 import { Line, quotedIfNeeded } from '../parser/line.js';
 import { serversOf } from '../verbs/verb.js';
@@ -12,12 +13,14 @@ const SPLIT_OPTION = /(?<=^(?:start|end|rest|speed|height)\b\D*)(\d+)(?:。|[,�
 const LAST_NUMBER = /(?<=^snapshot\b.*\s)\d+(?=\s*(?:nowait\s*)?$)/i;
 const DIGITS_PER_GROUP = 3;
 
-/** Throws if a line has such a number. The error offers each way to write the line that is valid. */
-export function refuseSplitNumber(line: Line): void {
+/** Throws if a line has such a number. The error offers each way to write the line that is valid in a cluster of `servers`. */
+export function refuseSplitNumber(line: Line, servers = MAX_SERVERS): void {
   const code = line.plain.slice(0, line.plain.length - line.comment.length).trimEnd();
   const found = splitAmount(line, code) ?? splitOption(code) ?? keptEntries(line, code);
   if (!found) return;
-  const { word, readings } = found;
+  const { word, asNumber, asServer } = found;
+  const exists = asServer && asServer.id >= 1 && asServer.id <= servers;
+  const readings = [asNumber ?? [], exists ? asServer.text : []].flat();
   const [one, other] = readings.filter((reading) => read(line, reading)?.repeatsServer === false);
   if (one && other) throw line.error('ambiguousNumber', { word, one, other });
   if (one) throw line.error('misreadNumber', { word, meant: one });
@@ -25,8 +28,10 @@ export function refuseSplitNumber(line: Line): void {
 
 interface Doubt {
   word: string;
-  /** The whole line, for each meaning that the word may have. */
-  readings: string[];
+  /** The whole line if the word is one number. */
+  asNumber?: string | undefined;
+  /** The whole line if the word begins with a server. */
+  asServer?: { id: number; text: string };
 }
 
 function splitAmount(line: Line, code: string): Doubt | undefined {
@@ -37,23 +42,24 @@ function splitAmount(line: Line, code: string): Doubt | undefined {
   const isThousands = rest.length === DIGITS_PER_GROUP && whole !== '0' && sign !== '。';
   const numbers = [...(isThousands ? [whole + rest] : []), ...(/\s/.test(sign) ? [] : [`${whole}.${rest}`])];
   const joined = numbers.map(rewritten).find((reading) => read(line, reading)?.hasAmount);
-  if (!read(line, code)?.hasAmount) return joined ? { word, readings: [joined] } : undefined;
+  if (!read(line, code)?.hasAmount) return joined ? { word, asNumber: joined } : undefined;
   // The line is valid with the first digits as a server. `disk 2 3 900ms` and `disk 2,900ms` have only that meaning.
   const isMixed = followsName(line, match.index);
   if (sign === ' ' ? !(joined && isMixed) : !(joined || isMixed)) return undefined;
-  return { word, readings: [...(joined ? [joined] : []), rewritten(`${nameOf(line, whole)} ${rest}`)] };
+  return { word, asNumber: joined, asServer: { id: Number(whole), text: rewritten(`${nameOf(line, whole)} ${rest}`) } };
 }
 
 function splitOption(code: string): Doubt | undefined {
   const match = SPLIT_OPTION.exec(code);
-  return match ? { word: match[0], readings: [replaced(code, match, `${match[1]}.${match[2]}`)] } : undefined;
+  return match ? { word: match[0], asNumber: replaced(code, match, `${match[1]}.${match[2]}`) } : undefined;
 }
 
 function keptEntries(line: Line, code: string): Doubt | undefined {
   const match = LAST_NUMBER.exec(code);
   if (!match || !followsName(line, match.index) || /\skeep\s/i.test(code)) return undefined;
   const [word] = match;
-  return { word, readings: [`keep ${word}`, nameOf(line, word)].map((text) => replaced(code, match, text)) };
+  const asServer = { id: Number(word), text: replaced(code, match, nameOf(line, word)) };
+  return { word, asNumber: replaced(code, match, `keep ${word}`), asServer };
 }
 
 /** Whether only spaces stand between a position and a server that is not given by its number, as before `2` in `S1 2`. */

@@ -41,6 +41,14 @@ export function splitButton(line: string): ButtonLine | undefined {
   return label ? { label, lines } : undefined;
 }
 
+/** The comment of a button's line up to its first semicolon, if it follows a command and begins like `#2`. Otherwise it is empty. */
+export function hashWordsAfterCommands(line: string): string {
+  const rest = line.replace(BUTTON_HEAD, '');
+  const last = [...rest.matchAll(PART)].at(-1);
+  if (!last || !/^#\S/.test(last[0]) || /[;；]\s*$/.test(rest.slice(0, last.index))) return '';
+  return last[0].replace(/[;；].*/s, '');
+}
+
 /** Whether one of these buttons can change the membership. */
 export const changeMembership = (buttons: readonly ButtonLine[]): boolean =>
   buttons.some(({ lines }) => lines.some((line) => /^(add|remove|promote|demote|change)\b/i.test(line)));

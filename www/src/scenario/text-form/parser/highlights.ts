@@ -7,7 +7,7 @@ import { pageError } from '../../reasons.js';
 import type { ScriptDraft } from '../compiler/draft.js';
 import { leadership } from '../compiler/trial.js';
 import { textError } from '../reasons.js';
-import { inLine, Line, QUOTE } from './line.js';
+import { DASH, inLine, Line, QUOTE } from './line.js';
 
 /** The targets, checked against the cluster. A highlight never changes the run, so `leader` does not wait for an election. */
 export async function resolveHighlight(draft: ScriptDraft, written: string, names: string[]): Promise<string> {
@@ -84,7 +84,7 @@ async function withLeader(draft: ScriptDraft, text: string, names: readonly stri
 function respelt(word: string, names: readonly string[]): string {
   const known = [...names, ...TARGET_WORDS, 'client'];
   return word
-    .replace(/-+>|→/, '>')
+    .replace(new RegExp(`${DASH}+>|→`), '>')
     .replace(/\bs(?=\d)/g, 'S')
     .replace(partsLike(known), (part) => known.find((one) => one.toLowerCase() === part.toLowerCase()) ?? part);
 }
