@@ -7,6 +7,7 @@ import type { Run, RunWith } from '../../engine/run.js';
 import { MAX_SERVERS } from '../../engine.js';
 import { withAllWords, withPanelWords } from '../../i18n/index.js';
 import { reconnection } from '../../moves/reconnection.js';
+import { awaitFirstLeader } from '../live/first-election.js';
 import { stepOnce } from '../live/stepping.js';
 import { redo, undo } from '../live/undo.js';
 import {
@@ -123,6 +124,7 @@ function act(context: Context<RunWith<'act'>>, actions: Action[]): void {
   // Stop a search for a breakpoint. If it finds nothing, it seeks back to its start, which would undo this action.
   if (player.isFastForwarding) player.pause();
   const [first] = actions;
+  if (first) awaitFirstLeader(store, first);
   const asked = first?.type === 'snapshot' && run.frame().servers[first.server - 1];
   if (asked && isUp(asked) && asked.lastApplied === asked.lastIncludedIndex) {
     store.liveStore.say((t) => t.toolbar.nothingToCompact(t.serverName(asked.id)), true);
