@@ -7,10 +7,14 @@ export type Appearance = Record<'lang' | 'theme', string>;
 
 const DARK_SYSTEM = '(prefers-color-scheme: dark)';
 
-export function appearanceOf({ attributes }: Figure, pageLanguage: Language): Appearance {
-  const chosen = document.documentElement.dataset.theme;
-  const isDark = chosen === 'dark' || (chosen !== 'light' && matchMedia(DARK_SYSTEM).matches);
-  return { lang: attributes.lang || pageLanguage, theme: attributes.theme || (isDark ? 'dark' : 'light') };
+export function appearanceOf(figure: Figure, pageLanguage: Language): Appearance {
+  return { lang: figure.attributes.lang || pageLanguage, theme: figure.attributes.theme || themeOf(figure) };
+}
+
+/** The colours of the preview. The theme `auto` follows the system. */
+export function themeOf({ attributes }: Figure): string {
+  const chosen = attributes.theme?.toLowerCase() || document.documentElement.dataset.theme;
+  return chosen === 'dark' || (chosen !== 'light' && matchMedia(DARK_SYSTEM).matches) ? 'dark' : 'light';
 }
 
 export function onThemeChange(listener: () => void): void {

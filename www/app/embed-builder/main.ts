@@ -105,6 +105,13 @@ function change(changed: Partial<Choices>): void {
 
 /** A change in the form. Choosing another source edits nothing. */
 function edit(changed: Partial<Choices>): void {
+  // An address has only one source, so the tab's run may not be among the choices that the page opened with.
+  const post = changed.source === 'run' && !choices.run && !choices.annotations.isPending && work.currentPost();
+  if (post) {
+    const { scenario, textOptions } = choices;
+    open({ ...choicesFor({ search: '', hash: post }), scenario, textOptions });
+    return;
+  }
   if (changed.annotations) choices = { ...choices, options: optionsForTitle(choices, changed.annotations.title) };
   if (!changed.source) work.keep({ ...choices, ...changed });
   change(changed);

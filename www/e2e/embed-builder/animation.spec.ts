@@ -27,3 +27,19 @@ test('the page shows its progress while it draws an animation, and saves that on
   await expect.poll(() => page.getByRole('button', { name: 'Save PNG' }).isDisabled()).toBe(true);
   expect(problems).toEqual([]);
 });
+
+test('with the theme Auto, a picture has the colours of the preview, as a GIF does', async () => {
+  const script = 'servers 3\nelect S1\n> Elected.';
+  const { page } = await site.visit(`embed-builder.html#${new URLSearchParams({ script })}`);
+  await page.locator('[name="tab"][value="picture"]').check();
+  const svg = async () => String((await saved(page.getByRole('button', { name: 'Save SVG' }))).bytes);
+  const theme = page.locator('.result').getByRole('combobox', { name: 'Theme', exact: true });
+  const light = await svg();
+  await theme.selectOption('dark');
+  const dark = await svg();
+  expect(dark).not.toBe(light);
+  await theme.selectOption('');
+  await expect(svg()).resolves.toBe(light);
+  await page.evaluate(() => document.documentElement.setAttribute('data-theme', 'dark'));
+  await expect(svg()).resolves.toBe(dark);
+});

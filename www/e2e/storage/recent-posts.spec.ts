@@ -384,3 +384,18 @@ test('the text and the post that 0.1.9 left in a tab open, and the run keeps its
   await page.reload();
   await expect(titles(page)).resolves.toEqual([]);
 });
+
+test('Current run still has the post after a text was typed, and the Sandbox visited', async () => {
+  const page = await withPost();
+  await page.getByRole('radio', { name: 'Text', exact: true }).check();
+  await replaceText(page, 'elect S3');
+  await follow(page, 'Sandbox', /#(?!script)/);
+  await ready(page);
+  await page.goto(`${site.url}${EMBED}`);
+  await expectText(page, 'elect S3');
+  await page.getByRole('radio', { name: 'Current run' }).check();
+  await expectPost(page);
+  await page.getByRole('radio', { name: 'Text', exact: true }).check();
+  await expectText(page, 'elect S3');
+  await expect(titles(page)).resolves.toHaveLength(2);
+});

@@ -25,6 +25,11 @@ export class KeptWork {
     return draft?.isKept && isLastKind('post') ? draft.content : undefined;
   }
 
+  /** The address of the post that this tab has shown last, whatever it has shown since. */
+  currentPost(): string | undefined {
+    return draftOf('post')?.content;
+  }
+
   /** The text to open with. The one in the address wins, unless this tab's draft was typed at this address. */
   textAt(inAddress: string | null): string | null {
     const draft = draftOf('text');
