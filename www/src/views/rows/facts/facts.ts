@@ -9,7 +9,7 @@ import { drawnServers, type MemberStatus, readMembership } from '../../../analys
 import { isOldLeader } from '../../../analysis/cluster/newest.js';
 import { QuorumFinder } from '../../../analysis/cluster/quorum-finder.js';
 import { markersOf } from '../../../analysis/events/marker-feed.js';
-import { type Appearance, appearance, type FrameServer } from '../../../analysis/index.js';
+import { type Appearance, appearance, type FrameServer, type OperationView } from '../../../analysis/index.js';
 import { LinkHistory } from '../../../analysis/reach/link-history.js';
 import { isLossy, isSlow, type Quorums, qualityOf, usualQuality } from '../../../analysis/ring-facts.js';
 import { ROLE } from '../../../engine/frame.js';
@@ -98,6 +98,8 @@ export interface Facts {
   /** The latest request first. */
   clients: RequestFact[];
   clientNames: string[];
+  /** The recent requests of all clients, the oldest first. */
+  operations: OperationView[];
   /** The keys that clients have used, the latest first. */
   keys: string[];
   /** The keys of the writes that were sent again. */
@@ -173,6 +175,7 @@ export function readFacts({ run, story, highlight, t, moves }: RowsScene, at?: n
     comparesLogs: isRuleOn(state, 'electionRestriction'),
     clients,
     clientNames,
+    operations,
     keys: unique(operations.map(({ key }) => key).reverse()),
     retriedKeys: unique(operations.flatMap(({ id, key }) => (retries.has(id) ? key : [])).reverse()),
     quorums: null,

@@ -21,6 +21,23 @@ export function keysInRows({ servers, retriedKeys }: Facts, stateKeys: string[])
 
 export const appliedValue = ({ state }: ServerFacts, key: string): string => state.get(key) || '""';
 
+/**
+ * The value that a key had before the write that gave it `value`, if a recent request tells. A shortened value keeps the place where
+ * it differs from that one, so it changes with each write, and with each time that a retried append is applied.
+ */
+export function earlierValues({ operations }: Facts, key: string, value: string): string[] {
+  const writes = operations.flatMap((one) =>
+    one.key === key && one.kind !== 'get' && one.value ? { isAppend: one.kind === 'append', text: one.value } : [],
+  );
+  const at = writes.findLastIndex(({ isAppend, text }) => (isAppend ? value.endsWith(text) : value === text));
+  const last = writes[at];
+  if (!last) return [];
+  const earlier = last.isAppend
+    ? value.slice(0, -last.text.length)
+    : writes.slice(0, at).findLast(({ isAppend }) => !isAppend)?.text;
+  return earlier ? [earlier] : [];
+}
+
 const isDisputed = (key: string, servers: readonly ServerFacts[]): boolean =>
   servers.some((a) => servers.some((b) => disagree(a, b, key)));
 

@@ -7,6 +7,7 @@ import { n } from '../../../ui/graphics/marks.js';
 import type { Colour } from '../../../ui/graphics/palette.js';
 import { staleColour } from '../../shared/clients/colours.js';
 import { answerOf, clientsShown, requestOf, wholeValueOf } from '../facts/clients.js';
+import { earlierValues } from '../facts/state.js';
 import {
   ANSWER_PADDING_PX,
   clientLabel,
@@ -109,7 +110,10 @@ function paintAnswer(canvas: Canvas, { plan, facts, requests }: StepLayout, clie
   const { answerX } = plan.footer;
   const fits = (value: string) =>
     measure(answerOf(client, t, value), FONT.small) <= width - answerX - ANSWER_PADDING_PX;
-  const answer = answerOf(client, t, abridged(wholeValueOf(client), fits, facts.clients.map(wholeValueOf)));
+  const { operation } = client;
+  const whole = wholeValueOf(client);
+  const earlier = operation.kind === 'get' ? earlierValues(facts, operation.key, whole) : [];
+  const answer = answerOf(client, t, abridged(whole, fits, [...facts.clients.map(wholeValueOf), ...earlier]));
   const px = measure(answer, FONT.small) + ANSWER_PADDING_PX;
   const isCurrent = !requests.earlier.includes(client);
   const fill = isCurrent ? colourOf(client) : 'muted';
