@@ -456,3 +456,17 @@ test.each<[string, string, string]>([
   const { cluster, press } = await figure(text, [button]);
   expect(captionOf(cluster, press(0))).toContain(expected);
 });
+
+const LOST_REPLY = 'write x = 1 nowait; crash S1; wait for leader';
+
+test.each<[text: string, button: string, isProblem: boolean]>([
+  [UNANSWERED, 'retry', false],
+  [THREE, `${LOST_REPLY}; retry`, false],
+  [THREE, `${LOST_REPLY}; retry; read x`, false],
+  [THREE, `${LOST_REPLY}; read x`, true],
+  [THREE, `${LOST_REPLY}; retry to S1`, true],
+])('after %s, whether the button "%s" is marked as a problem is %s', async (text, button, isProblem) => {
+  const { cluster, press } = await figure(text, [button]);
+  const last = press(0).at(-1) as UserMove;
+  expect(narratePress(cluster, last, en)).toMatchObject({ isProblem });
+});

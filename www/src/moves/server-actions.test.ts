@@ -62,3 +62,12 @@ test('the menu offers no snapshot while the server is writing one', async () => 
   expect(run.frame().servers[0]?.takingSnapshot).toBe(1);
   expect([itemOf(1)?.disabled, itemOf(2)?.disabled]).toEqual([true, false]);
 });
+
+test('the engine takes both ends of the range of each number', async () => {
+  using run = await played(MIXED);
+  for (const [name, { parameter, action }] of ROWS)
+    for (const value of parameter ? [parameter.min, parameter.max] : []) {
+      using copy = await takeOver(run);
+      expect(() => copy.act(action(subject(run, 1), value, en)), `${name} ${value}`).not.toThrow();
+    }
+});

@@ -34,7 +34,7 @@ export interface ServerAction {
 }
 
 export const milliseconds = (initial: number, max: number, min = 0): Parameter => ({ initial, min, max, unit: 'ms' });
-export const percent = (initial: number, max: number): Parameter => ({ initial, min: 0, max, unit: '%' });
+export const percent = (initial: number, max: number, min = 0): Parameter => ({ initial, min, max, unit: '%' });
 export const toPermille = (percentage: number): number => Math.round(percentage * 10);
 const entries = (initial: number): Parameter => ({ initial, min: 0, max: 1_000, unit: '' });
 
@@ -148,7 +148,8 @@ export const SERVER_ACTIONS = {
   },
   setClockRate: {
     label: { en: 'Set the clock speed', zh: '设置时钟速率' },
-    parameter: percent(50, 400),
+    // The engine has no clock that stands still; that is a pause.
+    parameter: percent(50, 400, 0.1),
     action: ({ server }, speed) => ({ type: 'setClockRate', server: server.id, permille: toPermille(speed) }),
     applies: always,
   },

@@ -77,6 +77,11 @@ function withWholePress(now: Situation, current: News): News {
   const hasWaited = moves.some(({ wait }) => wait);
   const earlier = moves.slice(0, -1);
   const requests = earlier.flatMap((move) => requestsOf(now, move));
+  // A write's last attempt decides whether it has failed.
+  const attempts = [...requests, ...requestsOf(now, now.move)];
+  const hasFailed = requests.some(
+    (one) => isFailedOrStale(one) && one === attempts.findLast(({ call }) => call === one.call),
+  );
   const isCompacting = !now.move.refused && now.move.actions[0]?.type === 'snapshot';
   const affectsCluster = actions.some((one) => one.type !== 'snapshot' && !('client' in one));
   const state = isCompacting && (affectsCluster || hasWaited) ? describeState(now, '') : undefined;
@@ -95,7 +100,7 @@ function withWholePress(now: Situation, current: News): News {
       ...say('newLeader', elected && !told.some(({ text }) => text.includes(elected)) && words.newLeader(elected)),
       ...say('detail', ...(now.concernsLinks ? describeUnreached(now) : [])),
     ],
-    isProblem: current.isProblem || requests.some(isFailedOrStale) || Boolean(state?.isProblem) || keepsChanging(now),
+    isProblem: current.isProblem || hasFailed || Boolean(state?.isProblem) || keepsChanging(now),
   };
 }
 

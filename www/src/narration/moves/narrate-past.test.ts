@@ -73,6 +73,13 @@ test.each<[string, Line[], string | RegExp, string | RegExp]>([
     'Set x to 1 if it is unset: confirmed. 5 of 5',
     '若 x 不存在则设为 1：已确认。',
   ],
+  ['an empty value', [{ type: 'clientWrite', ...X, value: '' }, 100], 'Write x = "": confirmed.', 'x = ""'],
+  [
+    'a cas of empty values',
+    [{ type: 'clientCas', ...X, value: '', expected: '' }, 100],
+    'Set x to "" if it is "": nothing changed. The value of x was not "".',
+    '若 x 为 "" 则设为 ""',
+  ],
   ['a delete', [DELETE, 100], 'Delete x: confirmed. 5 of 5', '删除 x：已确认。'],
   [
     'an append',
