@@ -1,4 +1,4 @@
-keywords: [exactly once, at most once, duplicate request, deduplication, idempotent, client session, serial number, 恰好一次, 幂等, 去重, 重复执行, 序列号]
+keywords: [exactly once, at most once, retry, duplicate request, deduplication, idempotent, client session, serial number, 恰好一次, 重试, 幂等, 去重, 重复执行, 序列号]
 
 runs:
   main:

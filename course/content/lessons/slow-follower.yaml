@@ -1,4 +1,4 @@
-keywords: [slow follower, lagging follower, straggler, packet loss, retry, matchIndex, 慢节点, 落后的 Follower, 丢包, 重试]
+keywords: [slow follower, lagging follower, straggler, packet loss, retransmit, matchIndex, 慢节点, 落后的 Follower, 丢包, 重传]
 
 runs:
   main:

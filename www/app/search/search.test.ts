@@ -131,6 +131,10 @@ test.each([
   ['会话一致性', 'consistency-ladder'],
   ['写后读', 'consistency-ladder'],
   ['什么是写后读一致性', 'consistency-ladder'],
+  ['retry', 'executed-twice'],
+  ['retries', 'executed-twice'],
+  ['重试', 'executed-twice'],
+  ['retransmit', 'slow-follower'],
 ])('"%s" finds %s first', (query, id) => {
   expect(search(query)[0]?.id).toBe(id);
 });
