@@ -34,6 +34,13 @@ test('without copy-on-write nothing changes', async () => {
   });
 });
 
+test('without copy-on-write no key is called shared', async () => {
+  const facts = cowFacts(await atLessonStep({ ...COW, rule: 'off' }, 2), ANY);
+  expect(facts && drawing.view(facts, { t: en, language: 'en' }).text).toBe(
+    'locked: a = 2; locked: x = 1; Blocked until it is done',
+  );
+});
+
 test('there is nothing to draw for another server, or once the snapshot is written', async () => {
   const run = await atLessonStep(COW, 3);
   expect([2, 9].map((server) => cowFacts(run, { server }))).toEqual([null, null]);

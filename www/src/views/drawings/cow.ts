@@ -57,6 +57,7 @@ const en = {
   held: 'snapshot',
   live: 'live state',
   shared: 'shared',
+  locked: 'locked',
   copy: 'copy',
   unset: (key: string) => `no ${key}`,
   more: (count: number) => `and ${count} more`,
@@ -70,6 +71,7 @@ const zh: typeof en = {
   held: '快照',
   live: '当前状态',
   shared: '共享',
+  locked: '锁定',
   copy: '副本',
   unset: (key) => `没有 ${key}`,
   more: (count) => `另有 ${count} 个键`,
@@ -92,13 +94,15 @@ export const drawing: DrawingKind<CowFacts> = {
     const rows = [...copies, ...shared.slice(0, MAX_ROWS - copies.length)];
     const hidden = changed.length + shared.length - rows.length;
     const text = (key: string, value: string | null) => (value === null ? w.unset(key) : `${key} = ${value}`);
+    // Without copy-on-write nothing is shared: the server writes its one state, and keeps it from changing.
+    const unchanged = isBlocking ? w.locked : w.shared;
     const row = ({ key, held, live }: KeyPair) =>
       held === live
-        ? html`<div class="both">${chip(`${text(key, held)} · ${w.shared}`)}</div>`
+        ? html`<div class="both">${chip(`${text(key, held)} · ${unchanged}`)}</div>`
         : html`<div>${chip(text(key, held))}</div><div>${chip(`${text(key, live)} · ${w.copy}`, 'warn')}</div>`;
     const sentence = ({ key, held, live }: KeyPair) =>
       held === live
-        ? `${w.shared}: ${text(key, held)}`
+        ? `${unchanged}: ${text(key, held)}`
         : `${w.held}: ${text(key, held)}, ${w.live}: ${text(key, live)}`;
     const outcome = isBlocking ? w.blocked : w.changed(changed.length);
     return {
