@@ -28,6 +28,12 @@ test('there is nothing to draw once the message has arrived', async () => {
   expect(appendFacts(await atLessonStep(LESSON, 6), S3_TO_S1)).toBeNull();
 });
 
+test('an open question leaves the comparison to the learner', async () => {
+  const facts = appendFacts(await atLessonStep(LESSON, 3), S3_TO_S1);
+  const values = facts && drawing.view(facts, { t: en, language: 'en', isAsking: true }).body.values;
+  expect(values?.filter((value) => value === '?' || value === '≠')).toEqual(['?']);
+});
+
 test.each([
   [2, ['=']],
   [1, ['≠']],

@@ -61,7 +61,8 @@ export const drawing: DrawingKind<AppendFacts> = {
     const w = { en, zh }[language];
     const fields = [`prevLogIndex = ${index}`, `prevLogTerm = ${prevLogTerm}`];
     const carries = w.carries(index + 1, index + entries);
-    const relation = followerTerm === null ? '' : followerTerm === prevLogTerm ? '=' : '≠';
+    const sign = followerTerm === null ? '' : followerTerm === prevLogTerm ? '=' : '≠';
+    const relation = context.isAsking ? '?' : sign;
     const sender = t.serverName(leader);
     const receiver = t.serverName(follower);
     return {

@@ -14,6 +14,8 @@ export interface ViewContext {
   language: Language;
   /** An entry is named in words. Figures and lessons have room only for its numbers. */
   namesEntries?: boolean;
+  /** A lesson's question is open, so a drawing does not anticipate what a server will decide. */
+  isAsking?: boolean;
 }
 
 export interface Drawn {

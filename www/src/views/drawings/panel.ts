@@ -64,10 +64,11 @@ export function mount(
   }
 
   function choose(run: Run): Shown | null {
+    const isAsking = store.state.lessonPage === 'question';
     const show = (name: DrawingName, at: Partial<Pointer> | null | undefined, isSelected: boolean) => {
       const drawing = drawingOf(name);
       const facts = drawing && at ? drawing.facts(run, { ...ANYWHERE, ...at }) : null;
-      return drawing && facts !== null ? { ...drawing.view(facts, context), name, isSelected } : null;
+      return drawing && facts !== null ? { ...drawing.view(facts, { ...context, isAsking }), name, isSelected } : null;
     };
     const focus = focusOf(run);
     for (const name of Object.keys(DRAWINGS) as DrawingName[]) {

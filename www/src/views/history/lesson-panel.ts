@@ -23,11 +23,12 @@ export const mount: RunMount = (context) => {
     update(run) {
       if (!can(run, 'act')) return;
       const { branch, step, clients } = run.frame().header;
-      const { playing } = store.state;
+      const { playing, lessonPage } = store.state;
       const last = lastPosition({ run, story: store.story });
       storyCheck.follow(run, last.step, playing && !last.isInStory);
       const state = momentCheck.at(run, { frameKey: `${branch} ${step}`, playing, operations: clients });
-      const report = state.status === 'checked' ? state.report : null;
+      // The verdict could answer an open question.
+      const report = state.status === 'checked' && lessonPage !== 'question' ? state.report : null;
       const look = clients === 0 ? 'no-operations' : report && isAllowed(run.history(), report) ? 'allowed' : '';
       render(html`<p class="check-status moment ${look}">${report ? levelsInBrief(report, t) : nothing}</p>`, verdict);
     },
