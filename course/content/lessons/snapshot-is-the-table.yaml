@@ -57,8 +57,8 @@ runs:
       - at: { line: converged }
         claim: { type: all, conditions: [{ type: entry, server: 1, index: 1 }, { type: committed, server: 1, index: 182 }] }
         highlight: chart:logBytes chart:stateBytes
-        en: Without snapshots, every server keeps all 182 entries. The log has grown with each write, and the table has not.
-        zh: 不做快照，每个节点都保留着全部 182 个条目。日志随每次写入增长，表却没有变大。
+        en: Without snapshots, every server keeps all 182 entries. The log has grown with each write. The table still has five keys, and has gained only a few bytes, because its values have more digits.
+        zh: 不做快照，每个节点都保留着全部 182 个条目。日志随每次写入增长；表里仍然只有 5 个键，只因为值的位数变多，才多了几个字节。
       - at: { line: restart-s3 }
         claim: { type: all, conditions: [{ type: state, server: 3, key: x }, { type: not, condition: { type: committed, server: 3, index: 1 } }] }
         highlight: S3 state chart:logBytes chart:stateBytes

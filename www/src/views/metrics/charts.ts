@@ -94,14 +94,34 @@ function chart(
     };
   });
   const shown = lines.some(hasValue) ? lines.filter((line) => line.server !== null || hasValue(line)) : lines;
-  const measured = lines.flatMap(({ points, other: under }) => [...points, ...(under ?? [])]);
   return {
     id,
     title: stringsOf(t).chart[id] ?? id,
     unit: lines[0]?.unit ?? '',
     lines: shown,
-    most: nice(0, max(measured, ([, value]) => value) || 1, LEVELS)[1],
+    most: topOf(lines),
   };
+}
+
+/**
+ * A server's size is that at the end of its window, which may be after a later change. This gives the window that begins at `atMs`
+ * the sizes of the present instead. `present` measures the run up to now, and is called only if the chart has such lines.
+ */
+export function withPresentSizes(chart: Chart, atMs: number, present: () => MetricsReport): Chart {
+  if (chart.lines.every(({ server }) => server === null)) return chart;
+  const { series } = present();
+  const lines = chart.lines.map((line): Line => {
+    const now =
+      series.find(({ name, server }) => name === line.name && server === line.server)?.points.at(-1)?.[1] ?? 0;
+    return { ...line, points: line.points.map(([time, value]) => [time, time === atMs ? now : value]) };
+  });
+  return { ...chart, lines, most: topOf(lines) };
+}
+
+/** The top of a scale that holds the lines. */
+function topOf(lines: readonly Line[]): number {
+  const measured = lines.flatMap(({ points, other }) => [...points, ...(other ?? [])]);
+  return nice(0, max(measured, ([, value]) => value) || 1, LEVELS)[1];
 }
 
 /** A window that begins where the run ends has measured nothing yet. */

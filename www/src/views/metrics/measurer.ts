@@ -29,6 +29,7 @@ export class Measurer implements Resumable {
   #cluster: Cluster | null = null;
   #own: Measured | null = null;
   #other: Measured | null = null;
+  #present: Measured | null = null;
   #notBefore = 0;
   #overlay = '';
   #windowMs = 0;
@@ -65,6 +66,7 @@ export class Measurer implements Resumable {
       windowMs: this.#windowMs,
       windows: WINDOWS_MS,
       timeMs,
+      present: playing || step === headStep ? null : () => this.#upToNow(cluster, windowMs),
       overlay,
       chosen: overlay ? this.#overlay : '',
       sources: [
@@ -124,7 +126,15 @@ export class Measurer implements Resumable {
     this.#cluster = cluster;
     this.#own = null;
     this.#other = null;
+    this.#present = null;
     if (this.#overlay.startsWith('branch:')) this.#overlay = '';
+  }
+
+  #upToNow(cluster: Cluster, windowMs: number): MetricsReport {
+    const { branch, step } = cluster.frame().header;
+    if (this.#present?.branch !== branch || !isCurrent(this.#present, step, windowMs))
+      this.#present = { branch, headStep: step, windowMs, report: measure(cluster, windowMs) };
+    return this.#present.report;
   }
 
   #otherBranch(cluster: Cluster, branches: readonly BranchView[], windowMs: number): Overlay | null {

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { MetricsReport } from '../../analysis/index.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import { toSvg } from '../../ui/graphics/write.js';
-import { charts, valueAt, windowOf } from './charts.js';
+import { charts, valueAt, windowOf, withPresentSizes } from './charts.js';
 import { csv } from './csv.js';
 import { figure } from './figure.js';
 import { stringsOf } from './strings.js';
@@ -56,6 +56,18 @@ test('a window that begins where the run ends is not drawn: it would look like a
   const ended = { ...REPORT, spanMs: 300 };
   expect(charts(ended, null, en).busy[0]?.lines[0]?.points.at(-1)).toEqual([200, 70]);
   expect(windowOf(300, 100, 300)).toBe(200);
+});
+
+test("the present window has a server's present size, and a chart without sizes measures nothing", () => {
+  const sizes = (...values: number[]): MetricsReport => ({
+    ...REPORT,
+    series: [{ name: 'logEntries', unit: 'entries', server: 2, points: values.map((value, i) => [100 * i, value]) }],
+  });
+  const [log] = charts(sizes(3, 0, 5), null, en).busy.map((chart) => withPresentSizes(chart, 100, () => sizes(3, 50)));
+  expect(log?.lines[0]?.points.map(([, value]) => value)).toEqual([3, 50, 5]);
+  expect(log?.most).toBeGreaterThanOrEqual(50);
+  const rates = charts(REPORT, null, en).busy.filter(({ id }) => id === 'throughput');
+  expect(rates.map((chart) => withPresentSizes(chart, 100, expect.unreachable))).toEqual(rates);
 });
 
 test('every moment belongs to a window, the last one too', () => {

@@ -10,7 +10,7 @@ import type { PanelHost } from '../../ui/view.js';
 import { WideView } from '../../ui/wide-view.js';
 import { download } from '../../util/download.js';
 import { hasModifier, isComposing } from '../../util/key-event.js';
-import { type Chart, charts, windowOf } from './charts.js';
+import { type Chart, charts, windowOf, withPresentSizes } from './charts.js';
 import { csv } from './csv.js';
 import { DASHES, figure, type Palette } from './figure.js';
 import css from './metrics.css?inline';
@@ -30,6 +30,8 @@ export interface MetricsState {
   windowMs: number;
   windows: readonly number[];
   timeMs: number;
+  /** Measures the run up to the present. `null` if `report` ends there, and during playback, for which that is too slow. */
+  present: (() => MetricsReport) | null;
   overlay: Overlay | null;
   /** The id of the overlay; empty if there is none. */
   chosen: string;
@@ -154,8 +156,11 @@ export class MetricsView extends WideView {
     const named = [...new Set(ids)].flatMap((id) => this.#all.filter((chart) => chart.id === id));
     const isBeside = this.width >= (named.length > 0 ? PAIR.width : 2 * MIN_PLOT_WIDTH);
     const room = isBeside || (named.length > 0 && this.height >= PAIR.height) ? 2 : 1;
-    const shown =
+    const wanted =
       named.length > 0 ? named.slice(-room) : (this.#charts.length > 0 ? this.#charts : this.#all).slice(0, room);
+    const { report, present, timeMs } = state;
+    const nowMs = windowOf(timeMs, report.windowMs, this.#endMs(report));
+    const shown = present ? wanted.map((chart) => withPresentSizes(chart, nowMs, present)) : wanted;
     const [columns, rows] = isBeside ? [shown.length, 1] : [1, shown.length];
     const key = [this.width, this.height, ...shown.map(({ id }) => id)].join();
     if (key !== this.#fitted.key) this.#fitted = { key, height: Math.floor(this.height / rows) };
