@@ -52,10 +52,14 @@ export class Side {
   }
 
   #readPicture({ cluster, viewed, shows }: OpenedRun, highlight: Highlight): void {
-    const { below } = this.#views;
+    const { below, main } = this.#views;
     for (const target of highlight)
       if (!shows(target)) this.problems.add(`the comparison highlights what is not there: ${JSON.stringify(target)}`);
     this.drawing = targetsOf(highlight, 'drawing').at(-1)?.name;
+    if (this.drawing && main === 'history')
+      this.problems.add(
+        `the drawing ${this.drawing} takes the place of the history: give compare a highlight without it`,
+      );
     const operations = shownOperations(viewed, highlight, below === 'history');
     this.hasStaleRead = staleReads(recentOperations(viewed), viewed).some(({ id }) => operations.includes(id));
     for (const fact of this.#comparison.facts) {

@@ -96,6 +96,7 @@ testSample<[string, string, object, string]>([
     { facts: [{ of: 'operation', number: 1 }] },
     "only a client's latest operation",
   ],
+  ['a drawing that hides the history', 'lease-and-clock', { highlight: undefined }, 'takes the place of the history'],
   ['a fact without its view', 'figure-8', { view: 'history' }, 'it needs the view logs'],
   ['values that are not shown', 'split-brain', { highlight: '#3' }, 'it needs the highlight "state"'],
   ['a highlight of nothing', 'figure-8', { highlight: '#9' }, 'the comparison highlights what is not there'],

@@ -37,7 +37,7 @@ const run = is.object(
 );
 const amount = is.milliseconds;
 const slider = is.object(
-  { ...words, min: amount, max: amount, step: amount, unit: text, set: is.list(text) },
+  { ...words, min: amount, max: amount, step: amount, unit: text, asDrift: is.boolean, set: is.list(text) },
   ...(['en', 'zh', 'min', 'max', 'step', 'set'] as const),
 );
 const source = is.object({ title: text, url: text }, 'title', 'url');

@@ -4,7 +4,7 @@ runs:
   main:
     versus: beyond
     label: { en: Safe margin, zh: 余量充足 }
-    compare: { steps: [4, 4], facts: [{ of: operation, client: b }] }
+    compare: { steps: [4, 4], facts: [{ of: operation, client: b }], highlight: client:b }
     steps:
       - &isolated
         at: { line: partition }
@@ -34,8 +34,8 @@ runs:
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: leader, server: 2, term: 2 }, { type: operation, client: w, outcome: pending }] }
         highlight: "S1 S2 lease:S1 client:w"
         view: history
-        en: 1000 ms have passed, S2 wins term 2, and client w writes x = new. S1's clock runs 20% slow. But S1 shortened its lease to allow for 25% drift, so the lease has already expired.
-        zh: 1000 ms 过去，S2 当选任期 2 的 Leader，客户端 w 写入 x = new。S1 的时钟慢了 20%，但它按 25% 的漂移上限缩短了租约，此时租约已经过期。
+        en: 1000 ms have passed, S2 wins term 2, and client w writes x = new. S1's clock runs at 80%, so the others run 25% faster. That is the *drift*. S1 shortened its lease to allow for that much, so the lease has already expired.
+        zh: 1000 ms 过去，S2 当选任期 2 的 Leader，客户端 w 写入 x = new。S1 的时钟速率是 80%，其他时钟比它快 25%，即*漂移*为 25%。S1 已按这个幅度缩短了租约，此时租约已经过期。
       - at: { line: after-b-reads-x }
         claim: { type: all, conditions: [{ type: operation, client: w, outcome: ok, number: 2 }, { type: operation, client: b, outcome: pending }, { type: leader, server: 1, term: 1 }] }
         highlight: "client:b S1 lease:S1 AppendEntries:S1>S2 AppendEntries:S1>S3"
@@ -61,8 +61,8 @@ runs:
         claim: { type: all, conditions: [{ type: leader, server: 1, term: 1 }, { type: leader, server: 2, term: 2 }, { type: operation, client: w, outcome: pending }] }
         highlight: "S1 S2 lease:S1 client:w"
         view: history
-        en: S2 wins term 2, and client w writes x = new. S1's clock runs 20% slow, but this time S1 allows for only 1% drift. By its own clock, the lease is still valid.
-        zh: S2 当选任期 2 的 Leader，客户端 w 写入 x = new。S1 的时钟慢了 20%，这次却只预留了 1% 的漂移余量。按它自己的时钟，租约仍然有效。
+        en: S2 wins term 2, and client w writes x = new. The other clocks still run 25% faster than S1's, but this time S1 allows for only 1% drift. By its own clock, the lease is still valid.
+        zh: S2 当选任期 2 的 Leader，客户端 w 写入 x = new。其他时钟仍比 S1 快 25%，S1 这次却只预留了 1% 的漂移余量。按它自己的时钟，租约仍然有效。
       - at: { line: after-b-reads-x }
         rule: readIndex
         claim: { type: all, conditions: [{ type: operation, client: w, outcome: ok, number: 2 }, { type: read, client: b, value: old }, { type: violation, invariant: I29 }] }
@@ -114,17 +114,18 @@ runs:
 
 explore:
   sliders:
-    - en: Speed of S1's clock
-      zh: S1 的时钟速率
-      min: 500
+    - en: Real drift (others faster than S1)
+      zh: 实际漂移（其他时钟比 S1 快）
+      min: 0
       max: 1000
       step: 10
       unit: ‰
+      asDrift: true
       set: [ /script/1/do/permille ]
     - en: Drift allowed for
       zh: 预留的漂移余量
       min: 0
-      max: 500
+      max: 1000
       step: 10
       unit: ‰
       set: [ /cluster/options/leaseDriftPermille ]

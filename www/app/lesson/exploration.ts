@@ -1,3 +1,4 @@
+import { driftOf, NORMAL_CLOCK_RATE, slowestRate } from '../../src/analysis/clients/clock-drift.js';
 import { staleReads } from '../../src/analysis/clients/stale-reads.js';
 import { isSafetyProperty } from '../../src/analysis/cluster/invariants.js';
 import type { Failure, Scenario } from '../../src/analysis/index.js';
@@ -11,6 +12,7 @@ import type { Figure } from './figure.js';
 import { setValue, valueAt } from './patch.js';
 
 const pointersOf = (slider: HTMLInputElement): string[] => slider.dataset.set?.split(' ') ?? [];
+const showsDrift = (slider: HTMLInputElement): boolean => 'asDrift' in slider.dataset;
 
 /** Sliders that change a run's scenario, and what is measured at the end of the changed run. */
 export class Exploration {
@@ -34,7 +36,8 @@ export class Exploration {
     this.#refusal = one('.refusal', element);
     for (const slider of this.#sliders)
       slider.addEventListener('input', () => {
-        for (const pointer of pointersOf(slider)) setValue(this.#scenario, pointer, slider.valueAsNumber);
+        const value = showsDrift(slider) ? slowestRate(slider.valueAsNumber) : slider.valueAsNumber;
+        for (const pointer of pointersOf(slider)) setValue(this.#scenario, pointer, value);
         void this.#rerun();
       });
   }
@@ -84,7 +87,8 @@ export class Exploration {
   }
 }
 
-function showValue(slider: HTMLInputElement, value: number): void {
+function showValue(slider: HTMLInputElement, inScenario: number): void {
+  const value = showsDrift(slider) ? driftOf([inScenario, NORMAL_CLOCK_RATE]) : inScenario;
   const { unit } = slider.dataset;
   const text = unit === '‰' ? `${decimal(value / 10)}%` : `${decimal(value)} ${unit}`.trim();
   slider.valueAsNumber = value;

@@ -500,7 +500,14 @@ test('sliders: narrow timeouts cost elections, long ones cost downtime, and shor
 test('sliders: a clock that drifts beyond the margin makes a lease read stale', async () => {
   const { page, problems } = await openLesson('lease-and-clock', '#step=explore');
   await readout(page, 'staleReads').toBe(0);
-  await slide(page, '/permille', 500);
+  const values = () => page.locator('.slider .value').allTextContents();
+  await expect.poll(values).toEqual(['25%', '25%']);
+  await slide(page, '/permille', 670);
+  await readout(page, 'staleReads').toBe(1);
+  await slide(page, '/leaseDriftPermille', 670);
+  await readout(page, 'staleReads').toBe(0);
+  await expect.poll(values).toEqual(['67%', '67%']);
+  await slide(page, '/leaseDriftPermille', 500);
   await readout(page, 'staleReads').toBe(1);
   await page.click('.sandbox');
   await page.waitForURL(/\/#v1:/);

@@ -13,6 +13,8 @@ export interface Needs {
 /** What is missing from the screen. It runs in the page. */
 export function offScreen({ text, targets, isOpening }: Needs): string[] {
   const DRAWING = /^(cow|disk|overlap|sessions|zxid|lease|append|indexes|vote|copies)(?::|$)/;
+  /** The least height of the picture in a comparison's main view. */
+  const MIN_PICTURE_PX = 80;
   const figure = document.querySelector('main > [layout="lesson"]');
   const displayed = (root: ParentNode | null | undefined, selector: string) =>
     [...(root?.querySelectorAll(selector) ?? [])].filter((element) => element.checkVisibility());
@@ -45,6 +47,13 @@ export function offScreen({ text, targets, isOpening }: Needs): string[] {
     isReachable(target) ? [] : `the highlight ${target} is neither on the screen nor behind a marked tab`,
   );
   if (!isOpening && figure?.checkVisibility() && !hasOnScreen('.view')) problems.push('no view is on the screen');
+  for (const still of displayed(document, '.outcomes .still')) {
+    const main = still.getAttribute('main-view');
+    // A history's slot also has its verdict.
+    const picture = still.shadowRoot?.querySelector(main === 'history' ? '.history-drawing' : `[data-slot="${main}"]`);
+    const height = picture?.clientHeight ?? 0;
+    if (height < MIN_PICTURE_PX) problems.push(`the ${main} view of a comparison is ${height} px high`);
+  }
   if (!isSeen(paragraph)) problems.push('the text is not whole on the screen');
   if (isOpening && !isSeen(document.querySelector('main h1'))) problems.push('the title is not on the screen');
   for (const violation of displayed(document, 'main[data-phase="step"] [aria-current="step"] .violation'))

@@ -117,6 +117,8 @@ export interface Slider extends Bilingual {
   max: number;
   step: number;
   unit?: string;
+  /** It sets the rate of a slow clock, and shows that clock's drift, which is what a lease allows for. */
+  asDrift?: boolean;
   /** JSON pointers into the scenario, such as `/cluster/disk/latencyMs`. The first has the initial value. */
   set: string[];
 }

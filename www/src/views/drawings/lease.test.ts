@@ -52,6 +52,13 @@ test('with too small a margin, the lease outlasts the promises and overlaps the 
   expect(facts?.leftMs).toBeGreaterThan(100);
 });
 
+test('the real drift is measured as the margin is, between the fastest and the slowest clock', async () => {
+  const run = await isolated(250);
+  expect(leaseFacts(run, {})).toMatchObject({ driftPermille: 250, realDriftPermille: 250 });
+  run.act({ type: 'setClockRate', server: 2, permille: 1_200 });
+  expect(leaseFacts(run, {})?.realDriftPermille).toBe(500);
+});
+
 test('a pause stops the lease', async () => {
   const run = await isolated(250);
   run.pause(1);

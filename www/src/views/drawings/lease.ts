@@ -1,6 +1,7 @@
 // The drawing that compares a leader's lease with the time for which its followers refuse to vote.
 
 import { html } from 'lit';
+import { driftOf } from '../../analysis/clients/clock-drift.js';
 import { leaseLeftMs } from '../../analysis/clients/read-service.js';
 import { appearance, type FrameServer, leaderOf } from '../../analysis/index.js';
 import { ROLE, STATUS } from '../../engine/frame.js';
@@ -20,7 +21,9 @@ export interface LeaseFacts {
   promiseMs: number;
   /** For each other running voter, how much longer it refuses to vote because it has heard from this leader. */
   promises: number[];
+  /** The drift that the lease allows for, and the real one among the clocks of the leader and those voters. */
   driftPermille: number;
+  realDriftPermille: number;
   clockRatePermille: number;
   /** A leader of a later term. */
   successor: { id: number; term: number } | null;
@@ -47,16 +50,16 @@ export function leaseFacts(run: Run, at: Partial<Pointer>): LeaseFacts | null {
       ? clamped(promiseMs - onClockOf(other, other.timerTotalMs - other.timerRemainingMs))
       : 0;
   const isVoter = (other: FrameServer) => Math.floor(server.voters / 2 ** (other.id - 1)) % 2 === 1;
+  const others = frame.servers.filter((other) => other.id !== id && other.status === STATUS.up && isVoter(other));
   const latest = leaderOf(frame);
   return {
     server: id,
     isOn: lease !== null,
     leftMs: clamped(leaseLeftMs({ endsMs, pausedMs }, clockRatePermille, frame.header.timeMs)),
     promiseMs,
-    promises: frame.servers
-      .filter((other) => other.id !== id && other.status === STATUS.up && isVoter(other))
-      .map(promiseOf),
+    promises: others.map(promiseOf),
     driftPermille,
+    realDriftPermille: driftOf([server, ...others].map((one) => one.clockRatePermille)),
     clockRatePermille,
     successor: latest && latest.term > term ? { id: latest.id, term: latest.term } : null,
   };
@@ -68,7 +71,7 @@ const en = {
   promise: 'votes refused',
   scale: (ms: number) => `of ${ms} ms`,
   clock: (server: string, rate: number) => `${server}'s clock runs at ${rate}%`,
-  margin: (drift: number) => `drift margin ${drift}%`,
+  drift: (real: number, margin: number) => `drift\u00a0${real}%,\u00a0margin\u00a0${margin}%`,
   off: 'Leases are off',
   valid: 'valid: reads need no messages',
   expired: 'no valid lease: a read needs a majority',
@@ -81,7 +84,7 @@ const zh: typeof en = {
   promise: 'Follower 拒绝投票',
   scale: (ms) => `满格 ${ms} ms`,
   clock: (server, rate) => `${server} 的时钟速率 ${rate}%`,
-  margin: (drift) => `漂移余量 ${drift}%`,
+  drift: (real, margin) => `漂移\u00a0${real}%，余量\u00a0${margin}%`,
   off: '未启用租约',
   valid: '租约有效：读请求无需通信',
   expired: '没有有效租约：读请求需要多数派确认',
@@ -94,7 +97,8 @@ export const drawing: DrawingKind<LeaseFacts> = {
   pointer: (run, focus) =>
     focus.kind === 'server' && leaseFacts(run, { server: focus.id })?.isOn ? { server: focus.id } : null,
 
-  view({ server, isOn, leftMs, promiseMs, promises, driftPermille, clockRatePermille, successor }, { t, language }) {
+  view(facts, { t, language }) {
+    const { server, isOn, leftMs, promiseMs, promises, clockRatePermille, successor } = facts;
     const w = { en, zh }[language];
     const name = t.serverName(server);
     const clock = w.clock(name, clockRatePermille / 10);
@@ -114,7 +118,7 @@ export const drawing: DrawingKind<LeaseFacts> = {
           ${bar('own', w.lease(name), [leftMs])} ${bar('promised', w.promise, promises)}
           <span class="note scale ornament">${w.scale(promiseMs)}</span>
         </div>
-        <span class="note">${clock} · ${w.margin(driftPermille / 10)}</span>
+        <span class="note">${clock} · ${w.drift(facts.realDriftPermille / 10, facts.driftPermille / 10)}</span>
         ${verdict(outcome, leftMs === 0 ? 'warn' : overlap ? 'bad' : 'ok')}`,
     };
   },
