@@ -59,8 +59,8 @@ export class Outcomes {
     for (const [i, { card, summary }] of sides.entries()) {
       const result = results[i];
       if (!result) continue;
-      one('.facts', card).textContent = result.facts;
-      summary.append(create('p', 'facts', result.facts));
+      one('.facts', card).append(...withWholeValues(result.facts));
+      summary.append(create('p', 'facts', ...withWholeValues(result.facts)));
       if (!isAboutSafety) continue;
       const [state, verdict] = result.violation ? ['violation', t.violation] : ['holds', t.noViolation];
       one('.safety', card).classList.add(state);
@@ -102,6 +102,10 @@ function cardOf(run: RunText, step: number, still: RaftPlayground): HTMLElement 
   const takeaway = takeawayOf(run, 'conclusion');
   return create('div', 'outcome', heading, create('p', 'facts'), picture, create('p', 'safety'), takeaway);
 }
+
+/** Keeps each `key = value` on one line. A value such as "€€" could otherwise break in the middle. */
+const withWholeValues = (facts: string): (Node | string)[] =>
+  facts.split(/(\w+ = [^\s;；]+)/).map((part, i) => (i % 2 === 1 ? create('span', 'word', part) : part));
 
 const takeawayOf = (run: RunText, className: string): HTMLElement =>
   create('p', className, ...one('p', run.takeaway).cloneNode(true).childNodes);

@@ -100,11 +100,48 @@ test('the table of five keys is whole, and the charts end at the question', asyn
   await expect.poll(pastPlayhead).toBeLessThan(2);
 });
 
+test('the chart has the empty table of the restarted server, and not the table that it rebuilds next', async () => {
+  const { figure } = await open('snapshot-is-the-table.html#variant=log-only&step=3');
+  await figure.locator('[data-tab="metrics"]').click();
+  await expect
+    .poll(() => figure.locator('[data-chart="stateBytes"] .plot-legend b').allTextContents())
+    .toEqual(['18', '18', '0']);
+});
+
+test('the verdict on a history waits until the question about it is answered', async () => {
+  const { page, figure } = await open('linearizable-or-not.html#variant=overlap&step=1');
+  const verdict = () => figure.locator('.check-status').textContent();
+  await expect.poll(verdict).toContain('Linearizable');
+  for (let presses = 0; presses < 2; presses++) await page.locator('.controls > .next').click();
+  await page.locator('main[data-phase="predict"]').waitFor();
+  await expect.poll(verdict).toBe('');
+  await page.getByRole('button', { name: 'Yes, the operations overlap' }).click();
+  await expect.poll(verdict).toContain('Linearizable');
+});
+
+test('a value in a comparison stays on one line, however narrow its column is', async () => {
+  const { page } = await site.visit('learn/zh/executed-twice.html#step=outcomes', {
+    viewport: { width: 390, height: 664 },
+  });
+  const topsOfSigns = await page.locator('.summaries .facts', { hasText: '€€' }).evaluate((facts: HTMLElement) => {
+    facts.style.inlineSize = '0';
+    const value = facts.lastElementChild?.firstChild ?? (facts.lastChild as Node);
+    const range = new Range();
+    range.selectNodeContents(value);
+    range.setStart(value, value.textContent?.indexOf('€€') ?? 0);
+    return [...range.getClientRects()].map(({ top }) => top);
+  });
+  expect(topsOfSigns).toHaveLength(1);
+});
+
 test.for([
   ['snapshot-carries-config.html#step=3', '.compacted:has-text("voters S1")'],
   ['snapshot-carries-config.html#step=5', '.compacted:has-text("voters S1")'],
   ['snapshot-carries-sessions.html#step=5', ':text("entry 4: skipped")'],
   ['read-before-no-op.html#rule=off&step=1', '.log-cell:has-text("x=1")'],
+  ['executed-twice.html#step=2', '.log-state:has-text("x = €")'],
+  ['executed-twice.html#step=4', '.log-state:has-text("x = €")'],
+  ['snapshot-carries-sessions.html#rule=off&step=4', '.log-state:has-text("S3: x = €€")'],
   ['compaction.html#step=5', '.view[data-view="logs"]'],
   ['copy-on-write.html#step=5', '.log-cell:has-text("x=2")'],
 ])('%s shows %s', async ([path = '', selector = '']) => {

@@ -11,10 +11,13 @@ const CITATION = /(dissertation |博士论文 ?)?(?:§ ?|Figure |图 ?)\d+(?:\.\
 const LINK = /\[([^\]]+)\]\((\S+?)\)/;
 const LINK_OR_CITATION = new RegExp(`${LINK.source}|${CITATION.source}`, 'g');
 
+/** A browser may break a line between two currency signs, as in the value "€€". */
+const CURRENCY_SIGNS = /\p{Sc}{2,}/gu;
+
 const markup = (text: string): string =>
-  escapeHtml(text).replace(/`([^`]+)`|\*([^*]+)\*/g, (_, code, emphasis) =>
-    code ? `<code>${code}</code>` : `<em>${emphasis}</em>`,
-  );
+  escapeHtml(text)
+    .replace(CURRENCY_SIGNS, '<span class="word">$&</span>')
+    .replace(/`([^`]+)`|\*([^*]+)\*/g, (_, code, emphasis) => (code ? `<code>${code}</code>` : `<em>${emphasis}</em>`));
 
 /** Renders `code`, *emphasis* and [links](url), and links citations. */
 export const inlineHtml = (text: string): string =>

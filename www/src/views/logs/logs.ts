@@ -27,7 +27,7 @@ export interface LogsLook {
   hasKeys: boolean;
   /** What the servers are called, from server 1 on. */
   names: readonly string[];
-  /** The lines of client requests, which stand above the logs. */
+  /** The lines above the logs: client requests, and the values that they have led to. */
   requests: readonly TemplateResult[];
 }
 

@@ -16,6 +16,7 @@ import { FITTED } from './fitted.js';
 import { firstConflicts, hasLogMatching } from './log-conflicts.js';
 import { LogsView } from './logs.js';
 import { requestLines } from './requests.js';
+import { stateLine } from './state-line.js';
 
 /** The logs of the Sandbox, a lesson or a challenge. Those of a post are in `post/`. */
 export const mount = (context: PanelContext<Strings>): RunPanel => new LogsPanel(context);
@@ -51,7 +52,7 @@ class LogsPanel implements RunPanel {
     const compact = surface.logs === 'lesson';
     const hasKeys = compact && surface.hasLegend;
     const hasNotes = compact && !hasRing.value;
-    const requests = hasKeys && hasNotes ? requestLines(run, highlight, t) : [];
+    const requests = hasKeys && hasNotes ? [...requestLines(run, highlight, t), ...stateLine(run, highlight, t)] : [];
     const look = { highlight, compact, hasNotes, hasKeys, requests, names: serverNames(header.servers, t) };
     const isAsking = lessonPage === 'question';
     const isEmpty = servers.every(({ lastIndex }) => lastIndex === 0);

@@ -2,10 +2,11 @@
 
 import { entryText, MAX_LENGTH } from '../../ui/request-text.js';
 import type { MachineState, StateValue } from '../shared/cluster/facts.js';
+import { serverList } from '../shared/cluster/server-list.js';
 import { type Geometry, lineHeight, type Point, serverPosition } from './geometry/geometry.js';
 import { distance } from './geometry/walls.js';
 import type { LabelContext } from './labels/drawn-label.js';
-import { serverList, wrap } from './labels/labels.js';
+import { wrap } from './labels/labels.js';
 import {
   type Box,
   IMPORTANCE,

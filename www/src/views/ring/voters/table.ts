@@ -6,7 +6,7 @@ import { box, type Mark, path, type TextMark, text } from '../../../ui/graphics/
 import { fittedNames } from '../../../ui/graphics/names.js';
 import type { Palette } from '../../../ui/graphics/palette.js';
 import { languageIn } from '../../../util/language.js';
-import { serverList } from '../labels/labels.js';
+import { serverList } from '../../shared/cluster/server-list.js';
 import { type Measure, MIN_FONT } from '../labels/spots.js';
 import type { VoterFacts, VoterRow } from './facts.js';
 import { HEADING, MARGIN, MAX_ROWS, ROW } from './room.js';
