@@ -8,7 +8,7 @@
 // - 404, 410 or no build id: the worker removes itself and its caches.
 //
 // An incomplete upload is not stored, and is tried again on a later visit: scripts, styles and wasm are checked against their
-// hashes, and pages by the scripts that they name. No tab is reloaded. The next update deletes the caches that no tab uses.
+// hashes, and pages by the hash that each one carries. No tab is reloaded. The next update deletes the caches that no tab uses.
 
 import { registerRoute } from 'workbox-routing';
 import { BuildCache, type BuildFile, type Pack } from './build-cache.js';

@@ -520,7 +520,7 @@ test('a new page gets a new build at once, and an open tab keeps its build and i
   await expect.poll(() => storedBuilds(fresh)).toEqual([b, buildId(host)]);
 });
 
-for (const late of ['index.html', 'engine.js']) {
+for (const late of ['index.html', 'engine.js', 'challenges.html']) {
   test(`a build whose ${late} has not been uploaded yet is stored only later`, { tags: 'chromium' }, async () => {
     const host = await startStaticHost();
     const { page } = await install(host);
@@ -533,7 +533,11 @@ for (const late of ['index.html', 'engine.js']) {
       });
     const path = join(host.folder, late);
     const before = readFileSync(path);
-    await deploy(host, 'B');
+    if (late === 'challenges.html') {
+      // Only its text changes: it has the same title, and names the same chunks.
+      appendFileSync(path, '<p>New.</p>');
+      await writeServiceWorker(host.folder);
+    } else await deploy(host, 'B');
     const after = readFileSync(path);
     writeFileSync(path, before);
     await expect(update()).resolves.toBe('redundant');

@@ -46,7 +46,8 @@ async function visit() {
 }
 
 test('the manual links to both files, which are served as written, with the policy', async () => {
-  const served = async (path: string) => (await fetch(site.url + path)).text();
+  const served = async (path: string) =>
+    (await (await fetch(site.url + path)).text()).replace(/<meta name="revision"[^>]*>/, '');
   for (const name of ['minimal.html', 'minimal.js']) {
     await expect(served(name)).resolves.toBe(readFileSync(at('www', name), 'utf8'));
     await expect(served('docs/engine.html')).resolves.toContain(`href="../${name}"`);
