@@ -27,7 +27,7 @@ export async function figureWarnings(
 ): Promise<string[]> {
   const written = srcText ?? attributes.source ?? '';
   const { text, warnings } = hasButtons ? { text: written, warnings: [] } : withoutButtons(written);
-  const script = scriptOf(text);
+  const script = scriptOf(text, attributes.allow);
   const given = text === written || srcText !== undefined ? attributes : { ...attributes, source: text };
   // Whoever runs the figure reports its error.
   const found = runs ? await runWarnings(given, srcText, script).catch(() => []) : [];
@@ -45,9 +45,9 @@ export async function warningsIn(text: string, file: string | undefined, hasButt
   return warnings.map((one) => inFile({ code: '', message: one.replace(': ', ': warning: ') }, file).message);
 }
 
-function scriptOf(text: string): Script | undefined {
+function scriptOf(text: string, allow: string | undefined): Script | undefined {
   try {
-    return parse(text);
+    return parse(text, allow);
   } catch {
     // It is JSON or a link.
     return undefined;

@@ -119,10 +119,12 @@ export function buildSession(store: Store, origin: Source, shown: StackedRun): {
 
 /**
  * A key for comparing two sources. It leaves out the preset, because sessions of older versions have none and must
- * still open.
+ * still open. It leaves out `allow`, which changes no run.
  */
 export function originKey(source: Source): string {
-  return JSON.stringify(Object.entries(source).filter(([key, value]) => value !== undefined && key !== 'preset'));
+  return JSON.stringify(
+    Object.entries(source).filter(([key, value]) => value !== undefined && key !== 'preset' && key !== 'allow'),
+  );
 }
 
 /** The inverse of `originKey`. It is empty if the key is damaged. */

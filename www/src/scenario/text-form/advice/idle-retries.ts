@@ -7,9 +7,10 @@ import { inLine, quotedIfNeeded } from '../parser/line.js';
 import { textError } from '../reasons.js';
 import type { Command, Script } from '../script.js';
 
-/** Throws if a button retries as a client that no line or button writes as, unless `allow` lets readers write. */
-export function refuseIdleRetries({ statements, buttons = [] }: Script, allow = 'buttons'): void {
-  if (buttons.length === 0 || parseAllow(allow).includes('write')) return;
+/** Throws if a button retries as a client that no line or button writes as, unless one of these values of `allow` lets readers write. */
+export function refuseIdleRetries({ statements, buttons = [] }: Script, allows: (string | undefined)[]): void {
+  if (buttons.length === 0 || allows.some((allow) => allow !== undefined && parseAllow(allow).includes('write')))
+    return;
   const writers = [...statements, ...buttons.flatMap(({ commands }) => commands)].flatMap((one) => writerOf(one) ?? []);
   const other = writers.at(-1);
   for (const { line, commands } of buttons)

@@ -34,16 +34,17 @@ export function checkLength(text: string): void {
   if (text.length > MAX_CHARACTERS) throw textError('textFormTooLong', { max: MAX_CHARACTERS, got: text.length });
 }
 
-export function parse(text: string): Script {
+/** `allow` is the attribute of the text's figure, if it has one. */
+export function parse(text: string, allow?: string): Script {
   checkLength(text);
   try {
-    return readScript(text);
+    return readScript(text, allow);
   } catch (error) {
     throw withLineEndAdvice(error, text);
   }
 }
 
-function readScript(text: string): Script {
+function readScript(text: string, allow: string | undefined): Script {
   const all = linesOf(text);
   const lines = all.filter(([, written]) => !isButtonLine(written));
   const buttons = all.filter(([, written]) => isButtonLine(written));
@@ -82,7 +83,7 @@ function readScript(text: string): Script {
   const [first] = script.statements;
   if (first && script.settings.scenario !== undefined) throw inLine(first.line, textError('builtInExtended', {}));
   if (script.settings.scenario !== undefined) refuseAdditions(script);
-  refuseIdleRetries(script, options.allow);
+  refuseIdleRetries(script, [options.allow, allow]);
   return script;
 }
 
