@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
 import { raftSim } from '../../tools/scripts/build/paths.mjs';
+import { Cluster } from '../src/engine.js';
 import { RecordedRun } from '../src/scenario/recorded/recorded-run.js';
 import { serve, visit } from './support/browser.js';
 import { Project } from './support/project.js';
@@ -81,6 +82,18 @@ test.for(['remark', 'markdown-it'])('%s names the line of a mistake in a quotati
     'RaftError 8 post.md:8: there is no command "crsh"; did you mean "crash"?\n',
   );
 });
+
+test.for(['remark', 'markdown-it'])(
+  '%s refuses a link with another branch, and gives one that it takes',
+  async (plugin) => {
+    using run = await Cluster.create({ servers: 1, seed: 1 });
+    run.fork();
+    const post = (link = '') => `Text.\n\n~~~raft\n${link}\n~~~`;
+    const [error, link] = (await render(plugin, post(await run.link()))).split('\n');
+    expect(error).toMatch(/^RaftError 3 post.md:3: this figure plays one of the 2 branches/);
+    await expect(render(plugin, post(link))).resolves.toContain(`source="${link}"`);
+  },
+);
 
 test.for(['remark', 'markdown-it'])('%s leaves other blocks alone', async (plugin) => {
   const html = await render(plugin, '```raftx\nelcet\n```\n\n````md\n```raft\nelcet\n```\n````\n\n    raft');

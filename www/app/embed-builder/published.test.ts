@@ -4,6 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { Random } from '../../../course/challenges/exercises/random.js';
 import { decodeLink } from '../../src/engine/formats/link.js';
 import { Cluster, STATUS } from '../../src/engine.js';
+import { refuseOtherBranches } from '../../src/publish/markdown/shown-text.js';
 import { readFigure, recordFigure } from '../../src/publish/record-figure.js';
 import { displayOf, withDisplayLink } from '../../src/scenario/presentation/display.js';
 import { endOf } from '../../src/scenario/presentation/story.js';
@@ -172,6 +173,8 @@ async function checkPublished(name: string, choices: Choices, expected: string[]
 /** Everything that the Embed page hands out: each kind of code, the figure and the address in an HTML file, and a run's scenario. */
 async function publishedTexts(choices: Choices): Promise<string[]> {
   const { figure, address } = await publish(choices, await build(choices), '');
+  // `bake` and the Markdown plugins accept the figure.
+  for (const text of [figure.script, figure.attributes.src]) await refuseOtherBranches(text ?? '');
   const embedding = {
     figure,
     site: HOME.href,

@@ -28,8 +28,8 @@ export interface Content {
 /** Where a node is: outside the replaced blocks, in the box of one, in its lines, or in one of its controls. */
 type Region = 'page' | 'box' | 'lines' | 'control';
 
-/** What a page has besides these figures' blocks, the child scripts that are `dropped`, and what `bake` adds, in its order. */
-export function contentOf(document: Document, replaced: Found[], dropped: AnyNode[] = []): Content[] {
+/** What a page has besides these figures' blocks and what `bake` adds, in its order. */
+export function contentOf(document: Document, replaced: Found[]): Content[] {
   const regions = new Map<AnyNode, Region>();
   for (const { node, block } of replaced) if (block) regions.set(node, 'box').set(block.source, 'lines');
   const content: Content[] = [];
@@ -44,7 +44,7 @@ export function contentOf(document: Document, replaced: Found[], dropped: AnyNod
       if (isKept) content.push({ key, quote: node.data, line });
     } else if (isTag(node)) {
       const { name, attribs } = node;
-      if (ADDED in attribs || dropped.includes(node) || attribs.class?.split(' ').includes('raft-poster')) return;
+      if (ADDED in attribs || attribs.class?.split(' ').includes('raft-poster')) return;
       if (region !== 'page' && (name === 'button' || name === 'summary')) return;
       if (region !== 'page' && CONTROL.test(attribs.class ?? '') && isLabel(textContent(node))) region = 'control';
       // Icons go with their control, and an emoji among the lines is in the figure. `lostLinks` reports a block's links.

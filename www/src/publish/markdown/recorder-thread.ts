@@ -15,8 +15,10 @@ process.getBuiltinModule('node:worker_threads').parentPort?.on('message', async 
 async function replyTo(text: string, onProgress: (line: string) => void): Promise<Reply> {
   try {
     // Imported here, so that a broken installation is a reply too.
-    const { record, warningsIn } = await import('./recorder.js');
-    return { attributes: (await record(text, onProgress)).attributes, warnings: await warningsIn(text, undefined) };
+    const { record, refuseOtherBranches, warningsIn } = await import('./recorder.js');
+    const { attributes } = await record(text, onProgress);
+    await refuseOtherBranches(text);
+    return { attributes, warnings: await warningsIn(text, undefined) };
   } catch (error) {
     return { failure: failureOf(error) };
   }

@@ -18,7 +18,7 @@ import { shownText } from './shown-text.js';
 export { decodeText } from '../../engine/formats/decode.js';
 export { nearestName } from '../../engine/spelling.js';
 export { markup } from './markup.js';
-export { shownText } from './shown-text.js';
+export { refuseOtherBranches } from './shown-text.js';
 export { figureWarnings, warningsIn } from './warnings.js';
 
 /**

@@ -1,12 +1,12 @@
-import { parseXml } from '@rgrove/parse-xml';
 import { expect, test } from 'vitest';
 import { decodeLink } from '../../engine/formats/link.js';
 import { Cluster } from '../../engine.js';
+import { displayOf } from '../../scenario/presentation/display.js';
+import { openSource } from '../../store/sources/source.js';
 import { escapeMarkup } from '../../util/escape.js';
-import { bakeFeed, generatedFiles, type PagePlan, planPage, writePage } from '../bake/index.js';
+import { type PagePlan, planPage } from '../bake/index.js';
+import { recordFigure } from '../record-figure.js';
 import { record } from './recorder.js';
-
-const SITE = { folder: 'raft', read: () => undefined };
 
 /** Its current branch writes `shown`, and its other one `secret`. */
 async function branchedRun(): Promise<Cluster> {
@@ -21,139 +21,101 @@ async function branchedRun(): Promise<Cluster> {
   return run;
 }
 
-test.for(['link', 'recording'])('the figure of a %s has only its current branch', async (kind) => {
+const valuesIn = async (text = '') =>
+  (text.startsWith('#') ? await decodeLink(text) : text).match(/secret|shown/g)?.sort();
+
+test.for(['link', 'recording'])('`record` keeps only the current branch of a %s', async (kind) => {
   using run = await branchedRun();
   const text = kind === 'link' ? await run.link() : run.save();
-  const valuesIn = async (source = '') =>
-    (kind === 'link' ? await decodeLink(source) : source).match(/secret|shown/g)?.sort();
   expect(await valuesIn(text)).toEqual(['secret', 'shown']);
-
   const { attributes, recording } = await record(text);
   expect(await valuesIn(attributes.source)).toEqual(['shown']);
   expect(recording).not.toContain('secret');
-
-  const plan = await planPage('index.html', Buffer.from(blockOf(text)), SITE);
-  expect(await valuesIn(plan?.baked[0]?.attributes.source)).toEqual(['shown']);
 });
 
 const element = (attributes: string, children = '') => `<raft-playground ${attributes}>${children}</raft-playground>`;
+const blockOf = (text: string) => `<pre><code class="language-raft">${escapeMarkup(text)}</code></pre>`;
 
-// A figure with metrics plays on the engine.
-const ELEMENTS: [string, (link: string) => string][] = [
+/** Plans a page of a site whose `run.json` has this content. */
+async function plan(html: string, file = ''): Promise<PagePlan> {
+  const read = (path: string) => (path === 'run.json' ? Buffer.from(file) : undefined);
+  return (await planPage('index.html', Buffer.from(html), { folder: 'raft', read })) as PagePlan;
+}
+
+const errorsOf = ({ notes }: PagePlan) => notes.filter(({ kind }) => kind === 'error');
+
+/** The page is refused with `text`, and passes with the link that the error gives. */
+async function expectRemedyToWork(pageOf: (text: string) => string, text: string, replaced: string): Promise<string> {
+  const refused = await plan(`\n${pageOf(text)}`, text);
+  const message = expect.stringMatching(`one of the 2 branches .* replace ${replaced} with the line below`);
+  expect([errorsOf(refused), refused.baked]).toEqual([[{ kind: 'error', line: 2, message }], []]);
+  const link = errorsOf(refused)[0]?.message.split('\n')[1] ?? '';
+  expect(await valuesIn(link)).toEqual(['shown']);
+  const mended = await plan(pageOf(link), `${link}\n`);
+  expect([errorsOf(mended), mended.baked.length + mended.leftAlone]).toEqual([[], 1]);
+  return link;
+}
+
+// A figure with metrics, or without `show`, plays on the engine.
+test.for<[string, (link: string) => string]>([
+  ['a block', blockOf],
   ['src', (link) => element(`show="ring" src="${link}"`)],
   ['src, beside option lines', (link) => element(`source="show logs" src="${link}"`)],
   ['source', (link) => element(`show="ring" source="${link}"`)],
-  ['a child script', (link) => element('show="ring"', `<script type="text/raft">\n${link}\n</script><p>Kept.</p>`)],
+  ['a child script', (link) => element('show="ring"', `<script type="text/raft">\n${link}\n</script>`)],
   ['src, on the engine', (link) => element(`show="metrics" src="${link}"`)],
-  ['a child script, on the engine', (link) => element('show="metrics"', `<script type="text/raft">${link}</script>`)],
-  ['src, without show', (link) => element(`src="${link}"`)],
   ['src, with small controls', (link) => element(`controls="mini" src="${link}"`)],
   ['source, without show', (link) => element(`source="${link}"`)],
-  ['a child script, without show', (link) => element('', `<script type="text/raft">${link}</script>`)],
-];
-
-test.for(ELEMENTS)('a baked page has only the current branch of a link in %s', async ([, pageOf]) => {
+])('a link with another branch is refused in %s', async ([, pageOf]) => {
   using run = await branchedRun();
-  await expectOnlyShown(pageOf(await run.link()));
+  await expectRemedyToWork(pageOf, await run.link(), 'its link');
 });
 
-test('a block that is too long to record loses its other branches too', async () => {
+test('a recording is refused in a block, and the link in its place keeps the names of its servers', async () => {
   using run = await branchedRun();
-  run.advance(60_000);
-  const baked = await expectOnlyShown(blockOf(await run.link()));
-  expect(baked).not.toContain('recorded');
+  const display = { names: ['Ada', 'Bo', 'Cy'] };
+  const link = await expectRemedyToWork(
+    blockOf,
+    JSON.stringify({ ...JSON.parse(run.save()), display }),
+    'its recording',
+  );
+  const opened = await openSource({ text: `\n${link}\n` });
+  expect([displayOf(opened), opened.frame().header.step]).toEqual([display, run.frame().header.step]);
+  opened.dispose();
 });
 
-test.for(ELEMENTS)('a feed has only the current branch of a link in %s', async ([, postOf]) => {
+test.for(['show="ring"', '', 'layout="lesson"', 'show="ring" baked recorded="raft/recordings/old.json.gz"'])(
+  'the file of an element with `%s` is refused',
+  async (attributes) => {
+    using run = await branchedRun();
+    await expectRemedyToWork(
+      () => element(`${attributes} src="run.json"`),
+      run.save(),
+      'the whole content of run.json',
+    );
+  },
+);
+
+test('a recorded run in which an earlier release kept all branches is refused', async () => {
   using run = await branchedRun();
-  const { text, trimmed, warnings } = await bakedFeed(rss(postOf(await run.link())));
-  expect([await valuesOfLinks(text), trimmed, warnings]).toEqual([['shown'], 1, []]);
-  expect(await bakedFeed(text)).toMatchObject({ text, trimmed: 0 });
+  const recorded = JSON.parse(await recordFigure({ source: run.save() }));
+  const page = element('src="run.json"');
+  expect(errorsOf(await plan(page, JSON.stringify(recorded)))).toEqual([]);
+  recorded.figure.recording = { ...JSON.parse(run.save()), scenario: undefined };
+  await expectRemedyToWork(() => page, JSON.stringify(recorded), 'the whole content of run.json');
 });
 
-test('a feed without an absolute address loses its other branches, and gets one warning', async () => {
-  using run = await branchedRun();
-  const link = await run.link();
-  const post = element(`show="rows" src="${link}"`) + blockOf('elect S1') + blockOf(link);
-  const { text, images, warnings } = await bakedFeed(rss(post).replace('https://example.org/', '/'), post);
-  expect([await valuesOfLinks(text), images]).toEqual([['shown', 'shown'], []]);
-  expect(warnings).toEqual([expect.stringContaining('no absolute address')]);
+test.for(['controls="full"', 'data-no-bake', 'challenge="a"', 'recorded="own.json"'])(
+  'an element with %s may have branches',
+  async (attribute) => {
+    using run = await branchedRun();
+    const page = element(`${attribute} src="${await run.link()}"`) + element(`${attribute} src="run.json"`);
+    const left = await plan(page, run.save());
+    expect([errorsOf(left), left.leftAlone]).toEqual([[], 2]);
+  },
+);
+
+test('a damaged link is an error, and a damaged file is left to the figure that plays it', async () => {
+  expect(errorsOf(await plan(element('src="#v1:H4sIAAAA"')))).toHaveLength(1);
+  expect(errorsOf(await plan(element('src="run.json"'), '{"version":'))).toEqual([]);
 });
-
-test('a post that exceeds a limit does not keep the branches of other posts in the feed', async () => {
-  using run = await branchedRun();
-  const deep = `<item><description>${escapeMarkup('<div>'.repeat(2_000) + blockOf('elect S1'))}</description></item>`;
-  const { text, warnings } = await bakedFeed(rss(element(`src="${await run.link()}"`)).replace('</item>', `$&${deep}`));
-  expect([await valuesOfLinks(text), warnings]).toEqual([['shown'], [expect.stringMatching(/^item 2 .* is left/)]]);
-});
-
-test('an element in XHTML stays well-formed when it loses a branch', async () => {
-  using run = await branchedRun();
-  const post = `<div><raft-playground loop="" src="${await run.link()}"/></div>`;
-  const { text, warnings } = await bakedFeed(`<feed><entry><content type="xhtml">${post}</content></entry></feed>`);
-  expect([await valuesOfLinks(text), warnings]).toEqual([['shown'], []]);
-  expect(parseXml(text).root?.name).toBe('feed');
-});
-
-test.for(['controls="full"', 'data-no-bake'])('an element with %s keeps its branches', async (attribute) => {
-  using run = await branchedRun();
-  const post = element(`${attribute} src="${await run.link()}"`);
-  expect(await bakedPage(post)).toContain(post);
-  expect((await bakedFeed(rss(post))).text).toBe(rss(post));
-});
-
-test('a damaged link of an element in a feed gets a warning', async () => {
-  const feed = rss(element('src="#v1:H4sIAAAA"'));
-  expect(await bakedFeed(feed)).toMatchObject({ text: feed, warnings: [expect.stringContaining('of item 1')] });
-});
-
-test.for(['link', 'recording'])('a %s in a feed becomes an image although its page is baked already', async (kind) => {
-  using run = await branchedRun();
-  const block = blockOf(kind === 'link' ? await run.link() : run.save());
-  const { text, images, warnings } = await bakedFeed(rss(block), await bakedPage(block));
-  expect([images.length, warnings]).toEqual([1, []]);
-  expect(text).not.toMatch(/#v1:|secret/);
-});
-
-test('a block that stays code in a feed loses its other branches, unless a page shows them', async () => {
-  using run = await branchedRun();
-  const block = blockOf(await run.link());
-  const valuesWith = async (page: string) => valuesOfLinks((await bakedFeed(rss(block), page)).text);
-  const onEngine = await bakedPage(element(`source="${await run.link()}"`));
-  expect([await valuesWith(''), await valuesWith(onEngine)]).toEqual([['shown'], ['shown']]);
-  expect(await valuesWith(`<div data-no-bake>${block}</div>`)).toEqual(['secret', 'shown']);
-});
-
-const blockOf = (text: string) => `<pre><code class="language-raft">${escapeMarkup(text)}</code></pre>`;
-const rss = (post: string) =>
-  `<rss><channel><link>https://example.org/</link><item><description>${escapeMarkup(post)}</description></item></channel></rss>`;
-
-async function bakedFeed(feed: string, page = '') {
-  const blocks = (await planPage('index.html', Buffer.from(page), SITE))?.blocks ?? [];
-  const site = { ...SITE, pages: new Map([['index.html', blocks]]) };
-  // Drawing would take seconds.
-  const cache = { read: () => '<svg><title>Cached.</title></svg>', write: () => {} };
-  const baked = await bakeFeed('feed.xml', Buffer.from(feed), site, cache);
-  return { ...baked, text: Buffer.from(baked.bytes).toString() };
-}
-
-async function bakedPage(html: string): Promise<string> {
-  const plan = (await planPage('index.html', Buffer.from(html), SITE)) as PagePlan;
-  expect(plan.notes.filter(({ kind }) => kind === 'error')).toEqual([]);
-  return Buffer.from(writePage(plan, { hasEngine: true, generated: generatedFiles([plan]) })).toString();
-}
-
-async function valuesOfLinks(text: string): Promise<string[] | undefined> {
-  const recordings = await Promise.all(text.match(/#v1:[^"<\s&]+/g)?.map((link) => decodeLink(link)) ?? []);
-  return recordings
-    .join()
-    .match(/secret|shown/g)
-    ?.sort();
-}
-
-async function expectOnlyShown(page: string): Promise<string> {
-  const baked = await bakedPage(`<!doctype html><head></head>${page}`);
-  expect(await valuesOfLinks(baked)).toEqual(['shown']);
-  expect(await bakedPage(baked)).toBe(baked);
-  return baked;
-}

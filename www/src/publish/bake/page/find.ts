@@ -117,12 +117,8 @@ function blockOf(pre: Element): Found {
   return { node, block, attributes, script };
 }
 
-/** The child that may hold an element's text. */
-export const childScript = (element: Element): AnyNode | undefined =>
-  element.children.find((child) => matches(child, CHILD_SCRIPT));
-
 function elementOf(node: Element): Found {
-  const child = childScript(node);
+  const child = node.children.find((one) => matches(one, CHILD_SCRIPT));
   const { source } = node.attribs;
   const script =
     source === undefined

@@ -18,7 +18,7 @@ export interface PageBlock {
 }
 
 export interface PageFigure {
-  /** As a picture takes them, with the published text and the page's language. */
+  /** As a picture takes them, with the figure's text and the page's language. */
   attributes: Attributes & { source: string };
   recording(): Promise<string>;
 }
@@ -43,10 +43,10 @@ export function pageBlocks(document: Document, outcomes: Map<Found, Outcome>): P
   return blocksOf(document).map(({ node, key }) => ({ key, figure: figures.get(node) }));
 }
 
-function figureOf(found: Found, { baked, withoutBranches }: Outcome): PageFigure | undefined {
+function figureOf(found: Found, { baked }: Outcome): PageFigure | undefined {
   const { node, block, script } = found;
   if (!script || isOptedOut(node) || !(baked || block || 'recorded' in found.attributes)) return undefined;
-  const source = withoutBranches?.source ?? script.text;
+  const source = script.text;
   const given = { ...(baked?.attributes ?? found.attributes), source };
   const attributes = { ...normalAttributes(pictureAttributes(given, { lang: languageOf(node, given) })), source };
   // A figure that `bake` leaves alone is recorded only if a feed has it.

@@ -1,7 +1,7 @@
 // Reads one page and runs its figures. Nothing is written until all pages are read, because one may need the engine.
 
 import { gzipSync } from 'node:zlib';
-import { type AnyNode, type Document, type Element, isDirective, isTag } from 'domhandler';
+import { type Document, type Element, isDirective, isTag } from 'domhandler';
 import { decodeText } from '../../../engine/formats/decode.js';
 import type { Attributes } from '../../markdown/markup.js';
 import { figureWarnings } from '../../markdown/recorder.js';
@@ -9,8 +9,8 @@ import { ADDED, type Content, contentOf } from '../content.js';
 import { bakeFigure, type Outcome } from '../figure.js';
 import { nameOf } from '../made-files.js';
 import { Addresses, type Note, type Part, type Site } from '../site.js';
-import { type Block, childScript, type Found, findFigures, TAG } from './find.js';
-import { all, first, lineage, locationOf, matches, parseHtml, startTag } from './html.js';
+import { type Block, type Found, findFigures, TAG } from './find.js';
+import { all, first, lineage, locationOf, matches, parseHtml } from './html.js';
 import { refuseHugeBlocks } from './huge-blocks.js';
 import { lostBlocks, mayHaveLostBlock } from './lost-language.js';
 import { lostLinks } from './lost-links.js';
@@ -39,7 +39,7 @@ export interface PagePlan {
   baked: BakedFigure[];
   /** For the site's feeds. */
   blocks: PageBlock[];
-  /** Edits that remove blocks, branches that no figure plays, and what an earlier run has added. */
+  /** Edits that remove blocks, and what an earlier run has added. */
   removals: Edit[];
   /** What the baked page must still have. */
   content: Content[];
@@ -98,15 +98,13 @@ export async function planPage(path: string, bytes: Uint8Array, site: Site): Pro
   const prose = proseOf(document);
   const outcomes = new Map<Found, Outcome>();
   const replaced: Found[] = [];
-  const dropped: AnyNode[] = [];
   for (const found of figures) {
     try {
       check(found, source);
       const outcome = await bakeFigure(found, prose(found.node, found.attributes.id), addresses);
       if (outcome.baked) plan.notes.push(...(await warningsOf(found, outcome.baked.attributes, addresses)));
       add(plan, found, outcome);
-      if (outcome.withoutBranches) dropped.push(...removeBranches(plan, found, outcome));
-      if (outcome.baked || outcome.withoutBranches) replaced.push(found);
+      if (outcome.baked) replaced.push(found);
       outcomes.set(found, outcome);
     } catch (error) {
       plan.notes.push(noteOf('error', found, error instanceof Error ? error.message : String(error)));
@@ -117,7 +115,7 @@ export async function planPage(path: string, bytes: Uint8Array, site: Site): Pro
   if (plan.baked[0] && outcomes.get(figures[0] as Found)?.baked) plan.places.script = plan.baked[0].start;
   if (!plan.script && plan.baked.length + plan.leftAlone > 0) moveScriptAfterImportMaps(plan, document);
   plan.blocks = pageBlocks(document, outcomes);
-  return figures.length > 0 ? { ...plan, content: contentOf(document, replaced, dropped) } : plan;
+  return figures.length > 0 ? { ...plan, content: contentOf(document, replaced) } : plan;
 }
 
 function moveScriptAfterImportMaps({ places, notes }: PagePlan, document: Document): void {
@@ -173,22 +171,6 @@ function add(plan: PagePlan, found: Found, { baked, parts, engine }: Outcome): v
   const hasPicture = children.some((child) => child !== earlier && matches(child, 'img,svg,:has(img,svg)'));
   plan.baked.push({ ...figure, ...replacing(locationOf(node)?.startTag, hasPicture ? '' : baked.poster) });
   if (earlier) plan.removals.push(replacing(locationOf(earlier), ''));
-}
-
-/**
- * A baked figure has lost its other branches with its start tag or its block. This removes them from a figure that plays on the
- * engine, and from an element's child script, which it returns.
- */
-function removeBranches({ removals }: PagePlan, found: Found, { baked, withoutBranches }: Outcome): AnyNode[] {
-  const { node, block } = found;
-  const tag = startTag(TAG, { ...(block ? found.attributes : node.attribs), ...withoutBranches });
-  if (block && !baked) {
-    const edits = editsOf(node, block);
-    removals.push(...edits.removals, { start: edits.place, end: edits.place, html: `${tag}</${TAG}>` });
-  } else if (!baked) removals.push(replacing(locationOf(node)?.startTag, tag));
-  const child = !block && withoutBranches?.source !== undefined && childScript(node);
-  if (child) removals.push(replacing(locationOf(child), ''));
-  return child ? [child] : [];
 }
 
 /** Where a block's figure goes, and what is removed for it. */
