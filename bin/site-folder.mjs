@@ -4,8 +4,6 @@ import { randomUUID } from 'node:crypto';
 import {
   chmodSync,
   closeSync,
-  createReadStream,
-  existsSync,
   fstatSync,
   lstatSync,
   mkdirSync,
@@ -20,12 +18,32 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, posix, relative, sep } from 'node:path';
+import { brotliDecompressSync, gunzipSync, zstdDecompressSync } from 'node:zlib';
 import { CommandError } from './command.mjs';
 import { checkSize } from './input.mjs';
 
 const PAGE = /\.html?$/i;
 /** The name under which `write` makes a file. A run that is killed may leave one behind. */
 const TEMPORARY = /^\.[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\.tmp$/;
+/** They are never published, and version control names each file that it has ever seen. */
+const TOOL_FOLDERS = ['node_modules', '.git', '.hg', '.jj', '.svn'];
+/** The codes of errors for a file that this user may not read. */
+const PRIVATE = ['EACCES', 'EPERM'];
+const CHUNK = Buffer.allocUnsafe(2 ** 16);
+
+/** How a host's compressed copy of a file is read, by the extension that is added to the file's name. */
+const UNPACKERS = new Map([
+  ['.gz', gunzipSync],
+  ['.br', brotliDecompressSync],
+  ['.zst', zstdDecompressSync],
+]);
+const MAX_UNPACKED_BYTES = 16 * 2 ** 20;
+
+/** @type {(path: string) => string[]} */
+export const copiesOf = (path) => [...UNPACKERS.keys()].map((extension) => path + extension);
+
+/** The file of which this would be a compressed copy, or else the same path. @type {(path: string) => string} */
+export const originalOf = (path) => (UNPACKERS.has(posix.extname(path)) ? path.slice(0, path.lastIndexOf('.')) : path);
 
 /** The message says what to do. Nothing has been written. */
 export class BakeError extends CommandError {}
@@ -42,8 +60,15 @@ export class BakeError extends CommandError {}
 
 /** Paths are relative to the folder, with slashes. */
 export class SiteFolder {
-  /** @param {string} folder */
-  constructor(folder) {
+  /** What a read-only folder has been asked to write, by path. @type {Map<string, Buffer>} */
+  #unwritten = new Map();
+
+  /**
+   * @param {string} folder
+   * @param {boolean} isReadOnly Nothing on the disk changes, but `read` and `chunks` return what would have been written.
+   */
+  constructor(folder, isReadOnly = false) {
+    this.isReadOnly = isReadOnly;
     const found = statSync(folder, { throwIfNoEntry: false });
     if (!found) throw new BakeError(`there is no folder ${folder}: build your site first`);
     if (!found.isDirectory()) throw new BakeError(`${folder} is a file; name the folder of the built site`);
@@ -103,7 +128,9 @@ export class SiteFolder {
    * @returns {Buffer | undefined} Undefined unless that is a file inside the site.
    */
   read(path) {
-    return this.#isInside(path) && this.#stat(path)?.isFile() ? readFileSync(join(this.root, path)) : undefined;
+    const fromDisk = () =>
+      this.#isInside(path) && this.#stat(path)?.isFile() ? readFileSync(join(this.root, path)) : undefined;
+    return this.#unwritten.get(path) ?? unlessGone(fromDisk);
   }
 
   /**
@@ -123,24 +150,54 @@ export class SiteFolder {
   }
 
   /**
-   * The content of a file from `list`, in pieces.
+   * The original content of a compressed copy.
    *
-   * @param {string} path
-   * @returns {AsyncIterable<Buffer>}
+   * @param {string} path A file from `filesIn`.
+   * @returns {Buffer | undefined} Undefined if it is no such copy, is damaged, or is larger than any page.
    */
-  stream(path) {
-    return createReadStream(join(this.root, path));
+  unpack(path) {
+    try {
+      const unpacker = UNPACKERS.get(posix.extname(path));
+      return unpacker?.(this.readStart(path, MAX_UNPACKED_BYTES), { maxOutputLength: MAX_UNPACKED_BYTES });
+    } catch {
+      return undefined;
+    }
   }
 
   /**
-   * The names of the regular files in a folder. One that is missing or outside the site has none.
+   * The content of a file in pieces, each of which is valid until the next is read. A compressed copy is unpacked if it has replaced its
+   * original. A file that is gone or private has no content, since it is not served either.
    *
-   * @param {string} path
+   * @param {string} path A file from `list` or `filesIn`.
+   * @returns {Generator<Buffer>}
    */
-  filesIn(path) {
-    if (!this.#isInside(path) || !this.#stat(path)?.isDirectory()) return [];
-    const entries = readdirSync(join(this.root, path), { withFileTypes: true });
-    return entries.filter((entry) => entry.isFile()).map(({ name }) => name);
+  *chunks(path) {
+    const isOnlyCopy = originalOf(path) !== path && !this.#stat(originalOf(path));
+    const whole = isOnlyCopy ? this.unpack(path) : this.#unwritten.get(path);
+    if (whole) return yield whole;
+    const file = unlessGone(() => openSync(join(this.root, path), 'r'), PRIVATE);
+    if (file === undefined) return;
+    try {
+      for (let size = readSync(file, CHUNK); size > 0; size = readSync(file, CHUNK)) yield CHUNK.subarray(0, size);
+    } finally {
+      closeSync(file);
+    }
+  }
+
+  /**
+   * The paths of the regular files below a folder, hidden ones too. A folder that is missing, private or outside the site has none.
+   *
+   * @param {string} folder
+   * @returns {Generator<string>}
+   */
+  *filesIn(folder) {
+    if (!this.#isInside(folder) || !this.#stat(folder)?.isDirectory()) return;
+    for (const entry of unlessGone(() => readdirSync(join(this.root, folder), { withFileTypes: true }), PRIVATE) ??
+      []) {
+      const path = posix.join(folder, entry.name);
+      if (entry.isDirectory() && !TOOL_FOLDERS.includes(entry.name)) yield* this.filesIn(path);
+      else if (entry.isFile() && !TEMPORARY.test(entry.name)) yield path;
+    }
   }
 
   /**
@@ -174,23 +231,29 @@ export class SiteFolder {
    */
   write(path, content) {
     this.checkWritable(path);
+    if (this.isReadOnly) return void this.#unwritten.set(path, Buffer.from(content));
     const target = join(this.root, path);
-    const temporary = join(dirname(target), `.${randomUUID()}.tmp`);
     const before = this.#stat(path, lstatSync);
     mkdirSync(dirname(target), { recursive: true });
-    try {
-      writeFileSync(temporary, content, { flag: 'wx' });
-      if (before?.isFile()) chmodSync(temporary, before.mode);
-      renameSync(temporary, target);
-    } finally {
-      // On Windows, the `rmSync` of some versions of Node fails silently if a path is not ASCII.
-      if (existsSync(temporary)) unlinkSync(temporary);
-    }
+    const replace = () => {
+      const temporary = join(dirname(target), `.${randomUUID()}.tmp`);
+      try {
+        writeFileSync(temporary, content, { flag: 'wx' });
+        if (before?.isFile()) chmodSync(temporary, before.mode);
+        renameSync(temporary, target);
+        return true;
+      } finally {
+        // On Windows, the `rmSync` of some versions of Node fails silently if a path is not ASCII.
+        unlessGone(() => unlinkSync(temporary));
+      }
+    };
+    // Another run takes the temporary file for that of a killed run, and deletes it. It does that only once, at its end.
+    if (!unlessGone(replace)) replace();
   }
 
   /** @param {string} path A file from `list` or `filesIn`. */
   delete(path) {
-    unlinkSync(join(this.root, path));
+    if (!this.isReadOnly) unlessGone(() => unlinkSync(join(this.root, path)));
   }
 
   /**
@@ -226,5 +289,21 @@ export class SiteFolder {
     if (!this.#stat(path)) return false;
     const inner = relative(this.root, realpathSync(join(this.root, path)));
     return inner.split(sep)[0] !== '..' && !isAbsolute(inner);
+  }
+}
+
+/**
+ * Returns undefined if `work` misses a file, which another run may have deleted or renamed a moment ago.
+ *
+ * @template T
+ * @param {() => T} work
+ * @param {string[]} codes Further errors that have the same result.
+ */
+function unlessGone(work, codes = []) {
+  try {
+    return work();
+  } catch (error) {
+    if (['ENOENT', ...codes].includes(Object(error).code)) return undefined;
+    throw error;
   }
 }

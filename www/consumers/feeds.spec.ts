@@ -3,9 +3,9 @@
 
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { cp, readdir, readFile, rm } from 'node:fs/promises';
-import { join, relative } from 'node:path';
-import { gunzipSync } from 'node:zlib';
+import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { dirname, join, relative } from 'node:path';
+import { brotliCompressSync, gunzipSync, gzipSync, zstdCompressSync } from 'node:zlib';
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { at } from '../../tools/scripts/build/paths.mjs';
@@ -110,7 +110,7 @@ test('an image stays while a page has its figure or names it, and the files of t
   await expect(read('site/raft/.raft-playground.json')).resolves.not.toContain('recordings/');
 });
 
-test('a page and a feed whose only figure is an element lose the other branch of its link', async () => {
+test('a link with another branch is an error, whose link leaves that branch in no file', async () => {
   await start();
   await write(project, {
     'link.mjs': `import { Cluster } from 'raft-playground/engine';
@@ -123,11 +123,105 @@ test('a page and a feed whose only figure is an element lose the other branch of
       }
       console.log(await run.link());`,
   });
-  await build(`<raft-playground src="${(await project.run('node', ['link.mjs'])).trim()}"></raft-playground>`);
+  const elementOf = (link = '') => `<raft-playground src="${link.trim()}"></raft-playground>`;
+  await build(elementOf(await project.run('node', ['link.mjs'])));
   await expect(filesWith('hunter2')).resolves.toEqual(['site/feed.xml', 'site/post.html']);
-  await expect(bake('site')).resolves.toContain('feed.xml: 1 figure reduced to the played branch');
+  const error = await bake('site').catch(String);
+  expect(error).toMatch(/exit code 1\n.*site\/post.html:1: this figure plays one of the 2 branches/s);
+  await build(elementOf(/^#v1:.*/m.exec(error)?.[0]));
+  await bake('site');
   await expect(filesWith('hunter2')).resolves.toEqual([]);
 });
+
+test('a recording stays while any file of the site names it, and --check lists it once none does', async () => {
+  await start();
+  await write(project, { 'site/index.html': 'Home.', 'site/a.html': blockOf('a') });
+  await bake('site');
+  const recordings = await filesIn('site/raft/recordings');
+  // Neither of these lists is served.
+  await write(project, { 'site/.git/index': recordings.join(), 'site/raft/recordings/.DS_Store': recordings.join() });
+  let page = 'a.html';
+  for (const next of ['a', 'a.php', '.drafts/a.html', 'a.html.gz']) {
+    await mkdir(dirname(project.at('site', next)), { recursive: true });
+    await rename(project.at('site', page), project.at('site', next));
+    page = next;
+    if (page.endsWith('.gz')) await writeFile(project.at('site', page), gzipSync(await read(`site/${page}`)));
+    await expect(bake('site')).resolves.toContain(`because ${page} names it`);
+    expect(existsSync(project.at(...recordings))).toBe(true);
+  }
+  await rm(project.at('site', page));
+  await expect(bake('site', '--check')).resolves.toContain(`${recordings[0]}: an old file to delete`);
+  await expect(bake('site')).resolves.toContain('Deleted 1 old file');
+});
+
+test('--check lists the recording of a baked figure whose text has been edited in place', async () => {
+  await start();
+  await write(project, { 'site/a.html': blockOf('a') });
+  await bake('site');
+  const [recording] = await filesIn('site/raft/recordings');
+  await write(project, { 'site/a.html': (await read('site/a.html')).replace('write x = a', 'write x = b') });
+  await expect(bake('site', '--check')).resolves.toContain(`${recording}: an old file to delete`);
+  await expect(filesIn('site/raft/recordings')).resolves.toEqual([recording]);
+});
+
+test.for([true, false])('compressed copies go with an old file (which is still there: %s)', async (hasOriginal) => {
+  await start();
+  await build(blockOf('hunter2'));
+  await bake('site');
+  const madeFiles = async () => [...(await filesIn('site/raft/images')), ...(await filesIn('site/raft/recordings'))];
+  for (const file of [...(await madeFiles()), 'site/post.html']) {
+    const content = await readFile(project.at(file));
+    for (const [extension, pack] of Object.entries({ gz: gzipSync, br: brotliCompressSync, zst: zstdCompressSync }))
+      await writeFile(project.at(`${file}.${extension}`), pack(content));
+    if (!hasOriginal) await rm(project.at(file));
+  }
+  await build('No figure.');
+  await bake('site');
+  await expect(madeFiles()).resolves.toEqual([]);
+});
+
+test('a site inside another one deletes its own old recordings, and not those of the outer site', async () => {
+  await start();
+  await write(project, { 'site/index.html': blockOf('outer'), 'site/blog/index.html': 'Blog.' });
+  await bake('site', '--folder', 'blog/raft');
+  await expect(bake('site', '--folder', 'blog/raft')).resolves.toContain('Nothing has changed.');
+  const recordings = await filesIn('site/blog/raft/recordings');
+  for (const page of [blockOf('inner'), 'Blog.']) {
+    await write(project, { 'site/blog/index.html': page });
+    await expect(bake('site/blog')).resolves.toContain('baked with --folder blog/raft');
+  }
+  await expect(filesIn('site/blog/raft/recordings')).resolves.toEqual(recordings);
+  await write(project, { 'site/index.html': 'Home.' });
+  await expect(bake('site', '--folder', 'blog/raft')).resolves.toContain('Deleted 1 old file');
+});
+
+// One run is stopped at its first such call, while another runs from start to end.
+test.for(['renameSync', 'unlinkSync'])(
+  'two runs at once both succeed, if one overtakes the other at %s',
+  async (call) => {
+    await start();
+    await write(project, {
+      'site/post.html': blockOf('a'),
+      [`site/.${randomUUID()}.tmp`]: '',
+      'overtake.mjs': `import { execFileSync } from 'node:child_process';
+      import fs from 'node:fs';
+      import { syncBuiltinESMExports } from 'node:module';
+      const original = fs.${call};
+      let isFirst = true;
+      fs.${call} = (path, ...rest) => {
+        if (isFirst && fs.existsSync(path)) {
+          isFirst = false;
+          execFileSync(process.execPath, process.argv.slice(1), { stdio: 'inherit' });
+        }
+        return original(path, ...rest);
+      };
+      syncBuiltinESMExports();`,
+    });
+    const args = ['--import=./overtake.mjs', 'node_modules/raft-playground/bin/raft-playground.mjs', 'bake', 'site'];
+    await expect(project.run('node', args)).resolves.toMatch(/1 baked figure.*1 baked figure/s);
+    await expect(bake('site')).resolves.toContain('Nothing has changed.');
+  },
+);
 
 test('nothing is deleted with --check, or if a page cannot be read', async () => {
   await start();
