@@ -32,11 +32,9 @@ const PRIVATE = ['EACCES', 'EPERM'];
 const CHUNK = Buffer.allocUnsafe(2 ** 16);
 
 /** How a host's compressed copy of a file is read, by the extension that is added to the file's name. */
-const UNPACKERS = new Map([
-  ['.gz', gunzipSync],
-  ['.br', brotliDecompressSync],
-  ['.zst', zstdDecompressSync],
-]);
+const UNPACKERS = new Map(
+  Object.entries({ '.gz': gunzipSync, '.br': brotliDecompressSync, '.zst': zstdDecompressSync }),
+);
 const MAX_UNPACKED_BYTES = 16 * 2 ** 20;
 
 /** @type {(path: string) => string[]} */
