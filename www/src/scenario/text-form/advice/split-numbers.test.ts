@@ -41,6 +41,8 @@ test.each([
   ['clock S1 1,5%', 'clock S1 1.5%'],
   ['clock S2 97,5%', 'clock S2 97.5%'],
   ['clock S2 0,5%', 'clock S2 0.5%'],
+  ['servers 3; clock S2 4,5%', 'clock S2 4.5%'],
+  ['clock S2 12,5%', 'clock S2 12.5%'],
   ['snapshot S1 1', 'snapshot S1 keep 1'],
   ['speed 0,5', 'speed 0.5'],
   ['end 1,5s', 'end 1.5s'],

@@ -15,6 +15,7 @@ import { shortWaits } from '../advice/short-waits.js';
 import { refuseSplitNumber } from '../advice/split-numbers.js';
 import { ignoredByViews } from '../advice/views.js';
 import { optionsIn } from '../options.js';
+import { DEFAULT_SERVERS } from '../outline.js';
 import { textError } from '../reasons.js';
 import type { Command, Script, Settings } from '../script.js';
 import { isButtonLine } from './button-line.js';
@@ -48,10 +49,10 @@ function readScript(text: string, allow: string | undefined): Script {
   const all = linesOf(text);
   const lines = all.filter(([, written]) => !isButtonLine(written));
   const buttons = all.filter(([, written]) => isButtonLine(written));
-  const { names = [] } = declaredIn(text);
+  const { names = [], servers = DEFAULT_SERVERS } = declaredIn(text);
   const script: Script = { settings: {}, statements: [] };
   for (const [line, written] of lines) {
-    const read = readLine(line, written, SERVERS_LINE.test(written.normalize('NFKC')) ? [] : names);
+    const read = readLine(line, written, SERVERS_LINE.test(written.normalize('NFKC')) ? [] : names, servers);
     if ('type' in read) script.statements.push({ ...read, line });
     else {
       const repeated = Object.keys(read).find((name) => name in script.settings);
@@ -61,7 +62,7 @@ function readScript(text: string, allow: string | undefined): Script {
   }
   // Buttons are read last, so that the servers that the script adds keep their ids.
   if (buttons.length > 0)
-    script.buttons = readButtons(buttons, (line, written) => readLine(line, written, names, true));
+    script.buttons = readButtons(buttons, (line, written) => readLine(line, written, names, servers, true));
   checkAllowLines(text, script.buttons?.[0]?.line);
   checkHideLines(text, names);
   refuseJoinedLines(text);
@@ -128,10 +129,16 @@ function checkHideLines(text: string, names: readonly string[]): void {
 /** What the `servers` line sets. Like any setting, it may stand below the first use of its names. */
 export function declaredIn(text: string): Settings {
   const declaration = linesOf(text).find(([, written]) => SERVERS_LINE.test(written.normalize('NFKC')));
-  return declaration ? (readLine(...declaration, []) as Settings) : {};
+  return declaration ? (readLine(...declaration, [], DEFAULT_SERVERS) as Settings) : {};
 }
 
-function readLine(number: number, written: string, names: string[], isInButton = false): Command | Settings {
+function readLine(
+  number: number,
+  written: string,
+  names: string[],
+  servers: number,
+  isInButton = false,
+): Command | Settings {
   const [, caption] = CAPTION.exec(written) ?? [];
   if (caption !== undefined) return caption ? { type: 'caption', text: caption } : {};
   const [, title] = TITLE.exec(written) ?? [];
@@ -139,7 +146,7 @@ function readLine(number: number, written: string, names: string[], isInButton =
   const line = new Line(number, written.replaceAll('\u200b', ''), names);
   if (/^(```|~~~)/.test(written)) throw line.error('fenceInSource', {}, written.slice(0, 3));
   if (!line.next) throw line.error('notCommandOrCaption', { word: written });
-  refuseSplitNumber(line);
+  refuseSplitNumber(line, servers);
   const known = names.length;
   try {
     const read = readCommand(line);
