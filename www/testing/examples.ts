@@ -24,6 +24,7 @@ export const RELEASES = [
   '091d067e',
   '5e88aa8a',
   '2397d1a1',
+  'ba33e847',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 

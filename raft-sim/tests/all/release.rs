@@ -31,6 +31,7 @@ fn stored_recordings_replay_and_can_be_continued() {
         ("091d067e", 5),
         ("5e88aa8a", 5),
         ("2397d1a1", 5),
+        ("ba33e847", 5),
     ] {
         for line in fixture(&format!("{release}/runs.jsonl")).lines() {
             let stored: Value = serde_json::from_str(line).unwrap();
@@ -58,7 +59,7 @@ fn a_stored_trace_replays_event_by_event() {
     for release in [
         "4b4f5f8", "3c1017a", "e11a81e3", "d11af528", "d829e1a7", "e370c1df", "a66137fe", "53a2d8c0", "1a5f9a50",
         "d17e570c", "9632b105", "1a76faa2", "0d83b5f3", "130fff52", "e4ed7c4e", "1d923e43", "091d067e", "5e88aa8a",
-        "2397d1a1",
+        "2397d1a1", "ba33e847",
     ] {
         let json = fixture(&format!("{release}/trace.json"));
         let trace = Trace::parse(&json).unwrap();
