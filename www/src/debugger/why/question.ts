@@ -2,7 +2,7 @@
 
 import { eventsOfStep } from '../../analysis/events/step-events.js';
 import * as is from '../../engine/arguments.js';
-import { stepOfSubmission } from '../../engine/waiting/submit.js';
+import { checkedSubmission } from '../../engine/waiting/submit.js';
 import { type ActOutcome, type Cluster, type EventView, RaftError } from '../../engine.js';
 import type { EventRef } from '../history.js';
 import { eventOf } from '../source.js';
@@ -34,14 +34,13 @@ export function answerTo(cluster: Cluster, question: Question): Answer {
   if (isEventRef(question)) return { sentences: [], event: eventOf(cluster, question) };
   if ('length' in question) return answerForRequest(cluster, requestAmong(cluster, question));
   if ('firstEvent' in question) return answerForRequest(cluster, requestOf(cluster, question));
-  const term = question.term === undefined ? undefined : position(question.term, 'term');
-  if ('index' in question) {
-    const index = position(question.index, 'index');
-    const step = stepOfSubmission(cluster, question, 'question');
-    if (step === undefined || term === undefined) return answerForEntry(cluster, findEntry(cluster, index, term));
-    refuseLaterStep(cluster, step);
-    return answerForChange(cluster, findAppended(cluster, { index, term }, step));
+  if ('branch' in question) {
+    const submission = checkedSubmission(cluster, question, 'question');
+    refuseLaterStep(cluster, submission.step);
+    return answerForChange(cluster, findAppended(cluster, submission, submission.step));
   }
+  const term = question.term === undefined ? undefined : position(question.term, 'term');
+  if ('index' in question) return answerForEntry(cluster, findEntry(cluster, position(question.index, 'index'), term));
   const { entry } = entryShape(question, 'question');
   return answerForEntry(cluster, findEntry(cluster, position(entry, 'entry'), term));
 }

@@ -171,7 +171,7 @@ test.for([
     raft.run(100);
     const next = cluster.submit('y=2');
     raft.run(100);
-    expect(next).toEqual({ index: 2, term: 1 });
+    expect(next).toMatchObject({ index: 2, term: 1 });
     await expect(ask(raft, question)).resolves.toBe(answer);
   }
 });

@@ -2,6 +2,7 @@
 
 import type { Cluster } from '../cluster.js';
 import { ALL_EVENTS } from '../last-events.js';
+import { isSubmittedEntry } from './entry-identity.js';
 import { waitingError } from './reasons.js';
 import type { Submission } from './submit.js';
 
@@ -11,18 +12,20 @@ export function completionOf(cluster: Cluster, submission: Submission): () => bo
   let isCommitted = false;
   return () => {
     const leader = cluster.leader();
-    if (leader === null) return false;
+    if (leader === null || cluster.frame().header.step < submission.step) return false;
     isCommitted ||= hasCommitted(cluster, leader, submission);
     return isCommitted && (!submission.change || hasFinishedChange(cluster, leader, submission));
   };
 }
 
-function hasCommitted(cluster: Cluster, leader: number, { index, term }: Submission): boolean {
+function hasCommitted(cluster: Cluster, leader: number, submission: Submission): boolean {
+  const { index, term } = submission;
   const commitIndex = cluster.frame().servers[leader - 1]?.commitIndex ?? 0;
   const isReached = commitIndex >= index;
   const found = committedTerm(cluster, leader, Math.min(index, commitIndex), term);
   // Terms only rise along a log, so a committed entry of a later term also rules out every index after it.
-  if (isReached ? found !== term : found > term) throw waitingError('submissionLost', { index, term });
+  const isLost = isReached ? found !== term || !isSubmittedEntry(cluster, leader, submission) : found > term;
+  if (isLost) throw waitingError('submissionLost', { index, term });
   return isReached;
 }
 

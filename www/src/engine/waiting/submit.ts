@@ -8,12 +8,19 @@ import type { Cluster } from '../cluster.js';
 import { RaftError } from '../error.js';
 import { ALL_EVENTS } from '../last-events.js';
 import type { ActOutcome } from '../outcome.js';
+import { eventWithId } from './entry-identity.js';
 import { waitingError } from './reasons.js';
 
-/** An entry that a leader has appended, on the current branch. It may still be lost. */
+/** An entry that a leader has appended. It may still be lost. It is plain data, so a copy works like the original. */
 export interface Submission {
   index: number;
   term: number;
+  /** The branch on which it was submitted. Another branch can have another entry with the same index and term. */
+  branch: number;
+  /** The step in which it was submitted. */
+  step: number;
+  /** The id of the event in which the leader appended it. */
+  event: number;
   /** The request, if it is a membership change. */
   change?: Membership;
   /**
@@ -36,40 +43,40 @@ const membership = is.object({
   learners: members,
 }) as is.Check<Membership>;
 
+const entry = { index: is.count(1), term: is.count(1), branch: is.count(), step: is.count(1), event: is.count() };
+
 const submission = is.object(
-  { index: is.count(1), term: is.count(1), change: membership, joining: members },
+  { ...entry, change: membership, joining: members },
   'index',
   'term',
+  'branch',
+  'step',
+  'event',
 ) as is.Check<Submission>;
-
-/** The branch and the step at which each submission was made. Another branch can have another entry of the same index and term. */
-const origins = new WeakMap<object, { cluster: Cluster; branch: number; step: number }>();
 
 /** Throws unless the value is a submission of the current branch. */
 export function checkedSubmission(cluster: Cluster, value: unknown, path: string): Submission {
   if ('firstEvent' in Object(value)) throw waitingError('outcomeAsGoal', {}, { path });
   const checked = submission(value, path);
-  stepOfSubmission(cluster, value as Submission, path);
-  return checked;
+  const { index, branch, step } = checked;
+  const branches = cluster.branches();
+  const way = ancestry(branches, cluster.frame().header.branch);
+  if (branch < branches.length && !way.some((one) => one.branch === branch && step <= one.upTo))
+    throw waitingError('submissionOfOtherBranch', { index, branch }, { path });
+  if (branch < branches.length && isInRun(cluster, checked)) return checked;
+  const problem = `this run has no request that became entry ${index} in step ${step}`;
+  throw new RaftError('invalidArgument', `${problem}: pass a result of this cluster's submit()`, { path });
 }
 
-/** The step at which `submit` returned this very object, or `undefined` for any other. Throws if the current branch lacks that step. */
-export function stepOfSubmission(cluster: Cluster, value: { index: number }, path: string): number | undefined {
-  const origin = origins.get(value);
-  if (origin?.cluster !== cluster) return undefined;
-  const way = ancestry(cluster.branches(), cluster.frame().header.branch);
-  if (way.some(({ branch, upTo }) => branch === origin.branch && origin.step <= upTo)) return origin.step;
-  throw waitingError('submissionOfOtherBranch', { index: value.index, branch: origin.branch }, { path });
+/** Whether the current branch has the submission's event. After a seek to an earlier step, that event is not readable. */
+function isInRun(cluster: Cluster, { index, term, step, event }: Submission): boolean {
+  const { header } = cluster.frame();
+  if (header.step < step) return step <= header.headStep;
+  const found = eventWithId(cluster, event);
+  return found?.kind === 'entriesAppended' && found.data.last === index && found.data.term === term;
 }
 
 export function submit(cluster: Cluster, request: string | Membership): Submission {
-  const entry = sendToLeader(cluster, request);
-  const { branch, step } = cluster.frame().header;
-  origins.set(entry, { cluster, branch, step });
-  return entry;
-}
-
-function sendToLeader(cluster: Cluster, request: string | Membership): Submission {
   const checked = typeof request === 'string' ? request : membership(request, 'request');
   const leader = cluster.leader();
   if (leader === null)
@@ -79,14 +86,16 @@ function sendToLeader(cluster: Cluster, request: string | Membership): Submissio
   const { voters, learners } = cluster.inspect(leader).configuration;
   const named = ('learners' in checked && checked.learners) || [];
   const joining = named.filter((id) => !voters.includes(id) && !learners.includes(id));
-  const entry = appendedEntry(cluster, leader, cluster.changeMembership(checked, { server: leader }));
-  return { ...entry, change: checked, ...(joining.length > 0 && { joining }) };
+  const appended = appendedEntry(cluster, leader, cluster.changeMembership(checked, { server: leader }));
+  return { ...appended, change: checked, ...(joining.length > 0 && { joining }) };
 }
 
 /** The entry of a request. A refused change becomes the error that `propose` throws for a refused command. */
 function appendedEntry(cluster: Cluster, leader: number, { index, refused, firstEvent }: ActOutcome): Submission {
-  for (const { kind, data } of cluster.lastEvents({ since: firstEvent, limit: ALL_EVENTS, kinds: ['entriesAppended'] }))
-    if (kind === 'entriesAppended' && data.last === index) return { index: data.last, term: data.term };
+  const { branch, step } = cluster.frame().header;
+  const appends = cluster.lastEvents({ since: firstEvent, limit: ALL_EVENTS, kinds: ['entriesAppended'] });
+  for (const { id, kind, data } of appends)
+    if (kind === 'entriesAppended' && data.last === index) return { index, term: data.term, branch, step, event: id };
   const { text: cause = '', ...details } = refused ?? {};
   const spare = spareToAdd(cluster, refused);
   const call = spare === null ? '' : `waitFor(cluster.submit({ addLearner: ${spare} }))`;

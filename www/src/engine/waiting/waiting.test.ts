@@ -30,8 +30,8 @@ describe('submit', () => {
   test('it gives the same run as the calls that it is built on, and no time passes', async () => {
     using cluster = await led({ spares: 1 });
     using plain = await led({ spares: 1 });
-    expect(cluster.submit('x=1')).toEqual({ index: 2, term: 1 });
-    expect(cluster.submit({ addLearner: 4 })).toEqual({ index: 3, term: 1, change: { addLearner: 4 } });
+    expect(cluster.submit('x=1')).toMatchObject({ index: 2, term: 1, branch: 0, step: cluster.view().step });
+    expect(cluster.submit({ addLearner: 4 })).toMatchObject({ index: 3, term: 1, change: { addLearner: 4 } });
     expect(cluster.view().timeMs).toBe(0);
     cluster.waitFor({ type: 'committed', server: 4, index: 3 });
     plain.propose(1, 'x=1');
@@ -46,11 +46,13 @@ describe('submit', () => {
     const first = cluster.submit('a=1');
     cluster.seek(before);
     const second = cluster.submit('b=2');
-    expect(second).toEqual(first);
+    expect(second).toMatchObject({ index: first.index, term: first.term });
     cluster.waitFor(second);
     const refusal = { code: 'invalidArgument', reason: 'submissionOfOtherBranch' };
     expect(thrownBy(() => cluster.waitFor(first))).toMatchObject(refusal);
-    expect(thrownBy(() => cluster.isComplete(first))).toMatchObject(refusal);
+    for (const copy of [first, { ...first }, JSON.parse(JSON.stringify(first))])
+      expect(thrownBy(() => cluster.isComplete(copy))).toMatchObject(refusal);
+    expect(cluster.isComplete({ ...second })).toBe(true);
 
     // The remedy works, also on a branch that inherits the request.
     cluster.switchBranch(0);
@@ -59,6 +61,52 @@ describe('submit', () => {
     cluster.submit('c=3');
     cluster.waitFor(first);
     expect(cluster.state(1)).toMatchObject({ a: '1' });
+  });
+
+  test.for(['x=2', 'x=1'])(
+    'after every server is wiped, %s at its index and term does not complete it',
+    async (command) => {
+      using cluster = await led();
+      const first = cluster.submit('x=1');
+      cluster.waitFor(first);
+      cluster.deliverAll();
+      for (const server of [1, 2, 3]) cluster.wipe(server);
+      for (const server of [1, 2, 3]) cluster.restart(server);
+      cluster.timeout(1);
+      cluster.deliverAll();
+      const second = cluster.submit(command);
+      expect(second).toMatchObject({ index: first.index, term: first.term });
+      function expectVerdicts(): void {
+        cluster.waitFor(second);
+        expect(thrownBy(() => cluster.isComplete(first))).toMatchObject(LOST);
+      }
+      cluster.crash(3);
+      expectVerdicts();
+
+      // The entry is followed to a leader that got it in a message, and to one that got it in a snapshot.
+      cluster.snapshot(1);
+      cluster.restart(3);
+      for (const next of [2, 3]) {
+        cluster.advance(500);
+        cluster.transferLeadership(next);
+        cluster.waitFor(() => cluster.leader() === next && cluster.inspect(next).commitIndex > second.index);
+        expectVerdicts();
+      }
+      expect(cluster.log(3).lastIncludedIndex).toBe(second.index);
+    },
+  );
+
+  test('it works in a copy of its run, and is refused in another run', async () => {
+    using cluster = await led();
+    const submission = cluster.submit('x=1');
+    using loaded = await Cluster.load(cluster.save());
+    loaded.waitFor(submission);
+    expect(loaded.state(1)).toEqual({ x: '1' });
+
+    using other = await led({ servers: 5 });
+    other.waitFor(other.submit('x=2'));
+    for (const value of [submission, { ...submission, branch: 7 }, { index: 2, term: 1 }])
+      expect(thrownBy(() => other.isComplete(value as Submission))).toMatchObject({ code: 'invalidArgument' });
   });
 
   test('without a leader it records nothing, and a refused change stays a step', async () => {
