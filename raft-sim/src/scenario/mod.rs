@@ -25,7 +25,7 @@ use crate::scenario::expected_violation::ExpectedViolation;
 use crate::scenario::script::{ScriptStep, Text};
 
 /// The version of new scenarios. All earlier ones are read, too.
-pub(crate) const VERSION: u32 = 5;
+pub(crate) const VERSION: u32 = 6;
 
 /// The field of a scenario or a recording in which the page saves names and notes. It has no effect on the run.
 pub(crate) const DISPLAY_FIELD: &str = "display";
@@ -36,7 +36,7 @@ pub(crate) const DISPLAY_FIELD: &str = "display";
 #[cfg_attr(feature = "ts", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct Scenario {
-    /// 5, or 1 to 4 for the behaviour of the servers that runs of those versions were recorded with.
+    /// 6, or 1 to 5 for the behaviour of the servers that runs of those versions were recorded with.
     pub version: u32,
     /// The name of the scenario in links.
     pub id: String,
@@ -199,8 +199,14 @@ impl Scenario {
             2 => Revision::V2,
             3 => Revision::V3,
             4 => Revision::V4,
-            _ => Revision::V5,
+            5 => Revision::V5,
+            _ => Revision::V6,
         }
+    }
+
+    /// Whether a server that is paused, or blocked by a snapshot, refuses a client without latency at once. Stored runs need that.
+    pub(crate) const fn refuses_when_not_listening(&self) -> bool {
+        self.version < 6
     }
 
     /// Whether its runs need the health monitor.

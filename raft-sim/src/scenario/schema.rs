@@ -114,7 +114,7 @@ fn generated() -> Value {
     schema["$id"] = json!("https://raft-playground.github.io/raft-playground/schemas/scenario.schema.json");
     schema["title"] = json!("A scenario of the Raft playground");
     let version = &mut schema["properties"]["version"];
-    *version = json!({ "description": version["description"], "enum": [1, 2, 3, 4, 5] });
+    *version = json!({ "description": version["description"], "enum": [1, 2, 3, 4, 5, 6] });
     schema
 }
 

@@ -22,7 +22,7 @@ export interface ActOutcome extends Applied {
   lost?: LossReason;
   /** The message reached its receiver, which ignored it. */
   ignored?: IgnoreReason;
-  /** The server is paused or blocked by a snapshot, so the message or the ticks wait for it. */
+  /** The server is paused or blocked by a snapshot, so the message, the ticks or the client's request wait for it. */
   waiting?: true;
 }
 
@@ -71,10 +71,12 @@ export function outcomeOf(simulation: Simulation, action: Action, applied: Appli
       return event ? refused(event.server, event.data.reason) : applied;
     }
     default: {
+      if (applied.operation === undefined) return applied;
+      const outcome = simulation.history(applied.operation, 1)[0]?.outcome;
+      if (outcome === null && server && simulation.inspect(server).status === 'paused')
+        return { ...applied, waiting: true };
       // A client may retry elsewhere, so a refusal counts only if it ended the operation.
-      const isFailed =
-        applied.operation !== undefined && simulation.history(applied.operation, 1)[0]?.outcome === 'fail';
-      const [event] = isFailed ? produced('refused') : [];
+      const [event] = outcome === 'fail' ? produced('refused') : [];
       return event ? refused(event.server, event.data.reason) : applied;
     }
   }

@@ -56,18 +56,25 @@ pub enum Revision {
     /// | a follower rejects a message while more than 4 KiB are in flight | the leader sends the entries again at once | it first gives them the time to arrive, and probes without large messages |
     /// | a learner reads, and the leader is the only voter | it waits for the next heartbeat | the leader sends its commit index before the reply |
     V4,
-    /// The behaviour of version 5 scenarios, which `DIVERGENCE.md` describes.
+    /// The behaviour of version 5 scenarios.
     ///
     /// | situation | version 4 | version 5 |
     /// |---|---|---|
     /// | without pre-vote, a server with a slow disk refuses a candidate in every term | storing each term postpones its own election, perhaps for ever | only storing a vote postpones it, and only within that term |
     /// | a candidate has a fast disk, and its voters have slow ones | it starts the next election before their votes arrive | each late reply makes its next elections wait one more election timeout, up to 7 more |
     V5,
+    /// The behaviour of version 6 scenarios, which `DIVERGENCE.md` describes.
+    ///
+    /// | situation | version 5 | version 6 |
+    /// |---|---|---|
+    /// | a leader removes a server and adds it again | a late reply from the earlier membership sets `match_index`, so a server that was wiped meanwhile never catches up | the leader begins a round, and ignores that server's replies to earlier rounds |
+    /// | a learner has lost acknowledged entries | it still counts as caught up, and can be promoted | it must catch up again |
+    V6,
 }
 
 impl Revision {
     /// The behaviour of a new node.
-    pub const LATEST: Self = Self::V5;
+    pub const LATEST: Self = Self::V6;
 }
 
 /// The revision that a node replays. Each method names a deviation of an earlier revision, and is false for [`Revision::LATEST`].
@@ -188,5 +195,15 @@ impl Replay {
     /// Replies that came too late for their election do not extend the next ones.
     pub(crate) fn overlooks_late_replies(self) -> bool {
         self.0 < Revision::V5
+    }
+
+    /// A leader that adds a server again accepts the replies from that server's earlier membership.
+    pub(crate) fn forgets_removed_members(self) -> bool {
+        self.0 < Revision::V6
+    }
+
+    /// A learner that has lost acknowledged entries still counts as caught up.
+    pub(crate) fn promotes_after_loss(self) -> bool {
+        self.0 < Revision::V6
     }
 }

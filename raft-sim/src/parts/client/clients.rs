@@ -30,6 +30,8 @@ pub(crate) struct Clients {
     pub(super) backing_off: Vec<Pending>,
     /// Requests queued at a paused or busy server.
     pub(super) queued: Vec<(NodeId, OperationId, u32, EventId)>,
+    /// Whether such a server instead refuses a client without latency, as it does in the stored runs of earlier versions.
+    pub(super) refuses_when_not_listening: bool,
     pub(super) next_request: u32,
     pub(super) sessions: Vec<Session>,
     /// The random stream for client latency; `None` if there is no latency.
@@ -41,7 +43,7 @@ pub(crate) struct Clients {
 }
 
 impl Clients {
-    pub(crate) fn new(config: &ClusterConfig, seed: u64) -> Self {
+    pub(crate) fn new(config: &ClusterConfig, seed: u64, refuses_when_not_listening: bool) -> Self {
         let load = &config.load;
         let is_plain = load.is_plain() && config.clients == ClientsConfig::default();
         Self {
@@ -49,6 +51,7 @@ impl Clients {
             pending: Vec::new(),
             backing_off: Vec::new(),
             queued: Vec::new(),
+            refuses_when_not_listening,
             next_request: 0,
             sessions: Vec::new(),
             travel: config.clients.is_distant().then(|| Stream::new(seed, 11)),

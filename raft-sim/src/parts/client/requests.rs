@@ -46,7 +46,7 @@ fn send(world: &mut impl Service, mut pending: Pending) -> Option<LogIndex> {
             calls::on_reply(world, operation, Reply::Refused { leader: None });
             return None;
         };
-        return world.take_request(server, operation, request);
+        return send_without_latency(world, server, operation, request, sent);
     }
     let server = named.unwrap_or_else(|| believed_leader(world, operation));
     pending.server = Some(server);
@@ -59,6 +59,30 @@ fn send(world: &mut impl Service, mut pending: Pending) -> Option<LogIndex> {
         let arrival = session.arrival;
         world.plan(arrival, Due::Request(server, operation, request, sent));
     }
+    None
+}
+
+/// A server takes the request in this step, unless it is not listening or has earlier requests to take first.
+fn send_without_latency(
+    world: &mut impl Service,
+    server: NodeId,
+    operation: OperationId,
+    request: u32,
+    sent: EventId,
+) -> Option<LogIndex> {
+    if world.clients().refuses_when_not_listening || !world.is_up(server) {
+        return world.take_request(server, operation, request);
+    }
+    let is_earlier = |other: &Pending| other.request < request && other.server == Some(server);
+    if !world.is_listening(server) {
+        world.clients_mut().queued.push((server, operation, request, sent));
+    } else if world.clients().pending.iter().any(|other| other.wait == Wait::Request && is_earlier(other)) {
+        // The server has only just resumed, and its queued requests are on the agenda.
+        world.plan(world.time(), Due::Request(server, operation, request, sent));
+    } else {
+        return world.take_request(server, operation, request);
+    }
+    world.clients_mut().waiting(operation, request)?.server = Some(server);
     None
 }
 

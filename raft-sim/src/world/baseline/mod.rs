@@ -138,7 +138,7 @@ impl BaselineWorld {
             streams: Streams::new(config.seed.unwrap_or_default()),
             agenda: BTreeMap::new(),
             planned: 0,
-            clients: Clients::new(&config, config.seed.unwrap_or_default()),
+            clients: Clients::new(&config, config.seed.unwrap_or_default(), scenario.refuses_when_not_listening()),
             script: Cursor::new(scenario.script.clone().into(), scenario.rule),
             freshness: Freshness::default(),
             stale_reads: 0,

@@ -24,6 +24,7 @@
 //! and 4 fail the comparison.
 
 mod elections;
+mod queued_requests;
 
 use std::ops::{Range, RangeInclusive};
 
@@ -59,8 +60,8 @@ fn version_3_fails_the_comparison() {
 
 #[test]
 fn a_later_version_is_refused_with_the_number_of_the_newest() {
-    let error = Environment::draw(0).scenario(6, 0).validate().unwrap_err();
-    assert!(error.to_string().contains("5, not 6"), "{error}");
+    let error = Environment::draw(0).scenario(7, 0).validate().unwrap_err();
+    assert!(error.to_string().contains("6, not 7"), "{error}");
 }
 
 fn newest_version() -> u32 {

@@ -52,6 +52,7 @@ export const ANCHORS = {
     sendEntries: ['send_entries', 'self.send_append('],
     replyNotAsked: ['record_reply', 'IgnoreReason::NotAsked'],
     replyOfNonMember: ['record_reply', 'let Some(peer_position) ='],
+    replyOfEarlierMembership: ['record_reply', 'peer.added_again_in'],
     rejectionImpossible: ['admit_rejection', 'if prev_log_index > last_index'],
     lostEntries: ['admit_rejection', 'peer.rejected('],
     rejectionOutdated: ['admit_rejection', 'if !is_current'],

@@ -19,6 +19,8 @@ export function findIgnoreLine(
       return 'timeoutNowNotAVoter';
     case 'notLeader':
       return 'readNotLeader';
+    case 'earlierMembership':
+      return 'replyOfEarlierMembership';
     case 'busy':
       return byKind({ ReadIndex: 'followerReadsBusy' }, 'diskStalled');
     case 'staleTerm':

@@ -9,6 +9,7 @@ import {
   isVoter,
   storedConfigurations,
 } from '../../analysis/cluster/configurations.js';
+import { hasLostEntries } from '../../analysis/logs/lost-entries.js';
 import type { Refusals } from '../../engine/catalog/types.js';
 import { entries, joinSentences, type Phrase, say } from './phrases.js';
 import type { Step } from './step.js';
@@ -45,6 +46,10 @@ function whyNotCaughtUp(step: Step, { node, matchIndex, lastIndex }: Refusals['n
   const reach = step.readReach();
   if (!reach.configurationOf(step.server).learners.includes(node))
     return say('a new server must first catch up as a learner', '新节点要先作为 Learner 追上日志');
+  const frame = step.after.frame();
+  const learner = frame.servers[node - 1];
+  if (learner && hasLostEntries(frame, step.server, learner))
+    return say('the learner has lost entries that it had acknowledged', '这个 Learner 丢失了已确认的日志条目');
   if (!reach.canFollow(step.server, node)) return say('the learner does not answer', '这个 Learner 没有响应');
   if (matchIndex >= lastIndex) return say('the learner has been too slow to answer', '这个 Learner 最近响应太慢');
   return say(

@@ -3,7 +3,7 @@
 /** The oldest version that a text can name. */
 export const FIRST_VERSION = 2;
 /** The version of a text that names none. */
-export const LATEST_VERSION = 5;
+export const LATEST_VERSION = 6;
 /**
  * The version of a JSON scenario or a challenge that names none. Such a file is stored data: its script depends on exact times
  * and messages, so this never changes.
