@@ -15,11 +15,14 @@ import { fixture, rows } from '../examples.js';
 
 const RELEASE = 'ba33e847';
 
-test.for(rows(RELEASE, 'version-5-texts.jsonl'))('with `version 5`, $name gives its stored run', async ({ name, text }) => {
-  using cluster = await Cluster.fromScenario((await compile(`version 5\n${text}`)) as Scenario);
-  cluster.runScript();
-  expect(cluster.traceHash()).toBe(rows(RELEASE, 'runs.jsonl').find((run) => run.name === name).traceHash);
-});
+test.for(rows(RELEASE, 'version-5-texts.jsonl'))(
+  'with `version 5`, $name gives its stored run',
+  async ({ name, text }) => {
+    using cluster = await Cluster.fromScenario((await compile(`version 5\n${text}`)) as Scenario);
+    cluster.runScript();
+    expect(cluster.traceHash()).toBe(rows(RELEASE, 'runs.jsonl').find((run) => run.name === name).traceHash);
+  },
+);
 
 test('a recorded `history` has its verdict: the last read makes it not linearizable', () => {
   const [path] = /raft\/recordings\/\w+\.json\.gz/.exec(fixture(RELEASE, 'baked-history/index.html')) ?? [];
