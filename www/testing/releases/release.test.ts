@@ -142,7 +142,8 @@ describe('texts, modules and challenges', () => {
     { tags: 'full' },
     async (stored) => {
       // An analysis of logs had an empty list of warnings, which is no part of a question or an answer.
-      const set = JSON.parse(JSON.stringify(stored.set).replaceAll(',"warnings":[]', ''));
+      // Neither is the version of a scenario that leads to given logs, which is always the latest.
+      const set = JSON.parse(JSON.stringify(stored.set).replaceAll(/,"warnings":\[\]|"version":5,/g, ''));
       expect(await exerciseSet(stored.seed, workshop.Workshop.shared(), stored.version)).toMatchObject(set);
     },
   );

@@ -32,7 +32,8 @@ test('a server that is added again catches up, because the leader ignores its ea
 
 test('a learner that has lost its entries is not promoted, and the sentence says why', async () => {
   const text = 'write x = 1; add S4 as learner; wipe S4; restart S4; wait 1s';
-  await expect(compiled(`${text}; promote S4`)).rejects.toThrow(/^line 6: S4 /);
+  await expect(compiled(`${text}; promote S4`)).rejects.toThrow(/^line 6: S4 has lost entries.*new id/);
+  await expect(compiled(`${text}; remove S4; add S5`)).resolves.toMatchObject({ version: 6 });
   await expect(compiled(`${text}; promote S4; version 5`)).resolves.toMatchObject({ version: 5 });
   using cluster = await played(text);
   expect(cluster.changeMembership({ addVoter: 4 }).refused?.reason.type).toBe('notCaughtUp');
