@@ -5,7 +5,6 @@ import { relative } from 'node:path';
 import { listFolder } from '../build/folders.mjs';
 import { at, root } from '../build/paths.mjs';
 import { runTool } from '../build/run.mjs';
-import { findBrowser } from './browsers.mjs';
 
 const QUICK_UNIT_TESTS = 'not full and not nightly';
 /** Without the tag `release`, seeded tests have their size for CI: see www/testing/sized.ts. */
@@ -75,20 +74,20 @@ export const otherUnitTests = () => vitest('unit', `(not basic and ${QUICK_UNIT_
 
 export const allUnitTests = () => vitest('unit', 'not nightly');
 
-/** Chromium's headless shell takes half the time of the whole browser, which the tests find where there is no shell. */
-const inShell = () => ({ CHROME_PATH: findBrowser('shell') ?? '' });
+/** Chromium's headless shell takes about half the time of the whole browser. See www/e2e/support/launch.ts. */
+const IN_SHELL = { E2E_SHELL: '1' };
 
 export const basicInChromium = () => vitest('e2e', 'basic and quick', filesTagged('basic'));
 
-export const otherQuickInShell = () => vitest('e2e', 'not basic and quick', [], inShell());
+export const otherQuickInShell = () => vitest('e2e', 'not basic and quick', [], IN_SHELL);
 
 /** One path through each feature, in the whole browser that users have. */
 export const quickInChromium = () => vitest('e2e', 'quick');
 
-export const slowInShell = () => vitest('e2e', 'not quick and not nightly', [], inShell());
+export const slowInShell = () => vitest('e2e', 'not quick and not nightly', [], IN_SHELL);
 
 /** The packed tarball, installed outside the repository: the script tag, and one test of each command. */
-export const quickInConsumers = () => vitest('package', 'quick', [], inShell());
+export const quickInConsumers = () => vitest('package', 'quick', [], IN_SHELL);
 
 export const allInConsumers = () => vitest('package', 'not nightly');
 

@@ -8,7 +8,7 @@ import { extname, join } from 'node:path';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, expect, inject, onTestFailed, onTestFinished } from 'vitest';
 import { type Visit, watch } from '../../e2e/support/harness.js';
-import { type Launched, launch } from '../../e2e/support/launch.js';
+import { type Launched, launchShared } from '../../e2e/support/launch.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 
 const TYPES: Record<string, string> = {
@@ -36,7 +36,7 @@ export async function serve(folder: string): Promise<string> {
 }
 
 export async function visit(url: string, options: BrowserContextOptions = {}): Promise<Visit> {
-  launched ??= launch('chromium');
+  launched ??= launchShared('chromium');
   const context = await (await launched).newContext(options);
   onTestFinished(() => context.close());
   const page = await context.newPage();

@@ -8,7 +8,7 @@ import { dist } from '../../../tools/scripts/build/paths.mjs';
 import { serveSite } from '../../../tools/scripts/build/site.mjs';
 import { POLICY } from '../../../tools/scripts/site/policy.mjs';
 import { Home } from './home.js';
-import { type BrowserName, type Launched, launch } from './launch.js';
+import { type BrowserName, type Launched, launchShared } from './launch.js';
 
 /** Nothing in the site may assume that it lives at the root of its host. */
 const SUB_PATH = '/some/sub/path/';
@@ -43,7 +43,7 @@ async function start(name: BrowserName): Promise<Shared> {
     pages,
     middleware,
   });
-  const launched = await launch(name);
+  const launched = await launchShared(name);
   return {
     ...launched,
     url: server.url,

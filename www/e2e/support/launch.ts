@@ -32,6 +32,15 @@ export interface Launched {
   canShare: boolean;
 }
 
+/**
+ * The browser of the tests that need no flags of their own. With `E2E_SHELL`, that is Chromium's headless shell if it is there.
+ * The other tests keep the whole browser, since the shell has no back-forward cache, for example.
+ */
+export function launchShared(name: BrowserName): Promise<Launched> {
+  const shell = name === 'chromium' && process.env.E2E_SHELL && findBrowser('shell');
+  return shell ? launchChromium(shell, [], []) : launch(name);
+}
+
 export function launch(
   name: BrowserName,
   chromiumFlags: string[] = [],
