@@ -1,6 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
 import { Workshop } from '../../../www/src/workshop.js';
-import { sized } from '../../../www/testing/sized.js';
 import { type Exercise, exerciseSet, MAX_SEED, parseSeed, VERSIONS, type Version } from './exercises.js';
 
 const workshop = new Workshop();
@@ -35,11 +34,16 @@ function expectDifferentQuestions({ logs, questions: [a, b] }: Exercise) {
   if (a?.kind === 'safe' && b?.kind === 'safe') expect(a.holders).not.toEqual(b.holders);
 }
 
-async function expectFairSets(seeds: number, version: Version) {
+async function expectRightSets(seeds: number, version: Version): Promise<Exercise[]> {
   const exercises: Exercise[] = [];
   for (let seed = 1; seed <= seeds; seed++) exercises.push(...(await exerciseSet(seed, workshop, version)));
   exercises.forEach(expectRightAnswers);
   if (version > 1) exercises.forEach(expectDifferentQuestions);
+  return exercises;
+}
+
+async function expectFairSets(seeds: number, version: Version) {
+  const exercises = await expectRightSets(seeds, version);
   const questions = exercises.flatMap((exercise) => exercise.questions);
   expect(questions.length).toBe(seeds * 10);
 
@@ -69,10 +73,14 @@ async function expectFairSets(seeds: number, version: Version) {
   expect(different).toBeGreaterThan(0.95);
 }
 
-// Fewer seeds would not give the shares, so CI takes only the newest version.
-test.for(sized<readonly Version[]>({ ci: VERSIONS.slice(-1), full: VERSIONS }))(
+test.for(VERSIONS)('2 seeds of version %i: every answer is decided and right', { tags: 'full' }, async (version) => {
+  await expectRightSets(2, version);
+});
+
+// Fewer seeds would not give the shares. CI leaves them out, because a version's sets never change: the stored ones check that.
+test.for(VERSIONS)(
   '20 seeds of version %i: every answer is decided and right, and guessing does not pay',
-  { tags: 'full' },
+  { tags: ['full', 'release'] },
   (version) => expectFairSets(20, version),
 );
 
