@@ -133,7 +133,9 @@ test('a link with another branch is an error, whose link leaves that branch in n
   await expect(filesWith('hunter2')).resolves.toEqual([]);
 });
 
-test('a recording stays while any file of the site names it, and --check lists it once none does', async () => {
+test('a recording stays while any file of the site names it, and --check lists it once none does', {
+  tags: 'quick',
+}, async () => {
   await start();
   await write(project, { 'site/index.html': 'Home.', 'site/a.html': blockOf('a') });
   await bake('site');
