@@ -198,7 +198,6 @@ const buildModule = (module, print, quick) =>
       const original = quick && MODULES.find((other) => other.name === module.quickCopyOf);
       if (original) copyModule(original, module);
       else await compileModule(module, quick);
-      mkdirSync(generated, { recursive: true });
       for (const file of outputs) publish(join(draft, file), join(generated, file));
     });
     note(`built, ${sizes()}`);
@@ -312,6 +311,7 @@ export function sizeOf(file) {
 
 /** Copies a file only when it differs, so that a watching dev server reloads for a reason. */
 function publish(from, to) {
+  mkdirSync(generated, { recursive: true });
   if (existsSync(to) && readFileSync(from).equals(readFileSync(to))) return;
   copyFileSync(from, to);
 }
