@@ -16,7 +16,7 @@ import {
   storedConfigurations,
 } from './configurations.js';
 import { type DiskFacts, readDisk } from './disks.js';
-import { leftOutByForce } from './forced-recovery.js';
+import { leftOutByForce, peersOf } from './forced-recovery.js';
 import { isQuorum } from './majority.js';
 import { currentLeader, newestServer } from './newest.js';
 
@@ -68,8 +68,7 @@ export function readMembership(run: RunState, indexes = configurationIndexes(run
   const losses = lostCommits(run);
   const statuses = all.map((server, i): MemberStatus => {
     const status = { ...(servers[i] as MemberStatus), ...readDisk(run, server) };
-    if (leftOut.length > 0)
-      status.peers = all.flatMap(({ id }) => (leftOut.includes(id) === leftOut.includes(server.id) ? id : []));
+    if (leftOut.length > 0) status.peers = peersOf(server.id, run.frame(), leftOut);
     const isDisputed = isUp(server.id) && leftOut.some(isUp) && status.configuration.voters.length > 0;
     if (isDisputed || status.intervention === 'forced') status.showsVoters = true;
     if (losses.has(server.id)) status.hasLostCommit = true;

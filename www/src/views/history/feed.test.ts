@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import type { OperationView } from '../../analysis/index.js';
 import { Cluster } from '../../engine.js';
-import { HistoryFeed } from './feed.js';
+import { HistoryFeed, operationOf } from './feed.js';
 import { lay } from './lanes.js';
 
 let wasm: WebAssembly.Module;
@@ -67,7 +67,7 @@ test('requests that were sent again are attempts of their operation', async () =
   const { operations, cluster: facts } = new HistoryFeed().read(cluster);
   const kinds = cluster.events({ limit: 100_000 }).filter(({ kind }) => kind === 'resent');
   expect(kinds.length).toBeGreaterThan(0);
-  const [, ...retries] = facts.operationOf(operations[0] as OperationView, operations).attempts;
+  const [, ...retries] = operationOf(operations[0] as OperationView, facts).attempts;
   expect(retries.map(({ from }) => from.timeMs)).toEqual(kinds.map(({ timeMs }) => timeMs));
 });
 

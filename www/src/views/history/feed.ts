@@ -1,6 +1,7 @@
 import type { OperationView } from '../../analysis/index.js';
 import { atHead, type Run, type RunState } from '../../engine/run.js';
-import { ClusterFeed } from './cluster-feed.js';
+import { ClusterReader } from './drawing/cluster-reader.js';
+import { type Attempt, newAttempt, type Operation } from './drawing/facts.js';
 
 /** The most operations that the engine returns in one call. */
 const MAX_OPERATIONS = 1_000_000;
@@ -14,16 +15,18 @@ export class HistoryFeed {
   /** The ids of operations without a response. */
   readonly #pending = new Set<number>();
   readonly #lastWrites = new Map<string, OperationView>();
-  #cluster = new ClusterFeed();
+  #cluster: ClusterReader | null = null;
 
   /** `operations` is the same array until an operation changes. */
-  read(run: Run): { operations: readonly OperationView[]; cluster: ClusterFeed } {
-    const { branch, headStep } = run.frame().header;
+  read(run: Run): { operations: readonly OperationView[]; cluster: ClusterReader } {
+    const { branch, headStep, endTimeMs } = run.frame().header;
     if (run !== this.#run || branch !== this.#branch || headStep < this.#headStep) this.#clear();
     this.#run = run;
     this.#branch = branch;
     if (headStep !== this.#headStep) this.#fetch(atHead(run));
     this.#headStep = headStep;
+    this.#cluster ??= new ClusterReader(run);
+    if (this.#operations.length > 0) this.#cluster.readUpTo({ step: headStep, timeMs: endTimeMs });
     return { operations: this.#operations, cluster: this.#cluster };
   }
 
@@ -32,7 +35,7 @@ export class HistoryFeed {
     this.#operations = [];
     this.#pending.clear();
     this.#lastWrites.clear();
-    this.#cluster = new ClusterFeed();
+    this.#cluster = null;
   }
 
   #fetch(run: RunState): void {
@@ -44,7 +47,6 @@ export class HistoryFeed {
     const added = run.history({ since: known.length, limit: MAX_OPERATIONS });
     if (changed.length + added.length > 0) this.#operations = known.concat(added);
     for (const op of changed.concat(added)) this.#store(op);
-    if (this.#operations.length > 0) this.#cluster.read(run);
   }
 
   #store(op: OperationView): void {
@@ -56,6 +58,23 @@ export class HistoryFeed {
     if (outcome === 'ok') this.#lastWrites.delete(client);
     else this.#lastWrites.set(client, op);
   }
+}
+
+/** An operation with its attempts. Only the last has a server, because a long run is not read step by step. A file has no `cluster`. */
+export function operationOf(view: OperationView, cluster?: ClusterReader): Operation {
+  const { id, calledMs, returnedMs, outcome, server, mode } = view;
+  const from = { step: 0, timeMs: calledMs };
+  const to = returnedMs === null ? null : { step: 0, timeMs: returnedMs };
+  const starts = [from, ...(cluster?.retries.get(id) ?? []).map(({ at }) => at)];
+  const attempts = starts.map((start, i) => ({ ...newAttempt(start), to: starts[i + 1] ?? to }));
+  const leadership = cluster?.leaderships.findLast(
+    (one) =>
+      one.server === server && one.from.timeMs <= (returnedMs ?? Infinity) && (one.to?.timeMs ?? Infinity) >= calledMs,
+  );
+  // No event tells whether a lease or ReadIndex served a read.
+  const service = mode === 'local' || mode === 'session' ? mode : null;
+  Object.assign(attempts.at(-1) as Attempt, { server, outcome, service, term: leadership?.term ?? null });
+  return { view, from, to, attempts, stale: null };
 }
 
 function isSame(known: OperationView | undefined, { outcome, returnedMs, server }: OperationView): boolean {

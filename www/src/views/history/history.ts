@@ -1,7 +1,7 @@
 import { scaleLinear } from 'd3-scale';
 import { html, nothing, render, svg, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import type { HistoryReport, Level, Marker, OperationView } from '../../analysis/index.js';
+import type { HistoryReport, Level, OperationView } from '../../analysis/index.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import { preventFling } from '../../ui/fling.js';
 import { figureButtons } from '../../ui/graphics/buttons.js';
@@ -18,7 +18,6 @@ import { type Chart, chartOf, layoutOf, type Part, tops } from './chart.js';
 import { defaultSpan, violationSpan } from './default-span.js';
 import { type DetailsProps, details } from './details.js';
 import marksCss from './drawing/drawing.css?inline';
-import { actionsIn } from './drawing/facts.js';
 import { type Fault, faultOf } from './drawing/labels.js';
 import type { Bar } from './drawing/plan/bars.js';
 import { wordsOf } from './drawing/strings.js';
@@ -45,7 +44,6 @@ export class HistoryView extends WideView {
   #state: HistoryState | null = null;
   #operations: readonly OperationView[] | null = null;
   #lanes: Lane[] = [];
-  #markers: readonly Marker[] | null = null;
   #faults: Fault[] = [];
   #measure: Measure | undefined;
   #drawn: { inputs: unknown[]; chart: Chart } | null = null;
@@ -94,15 +92,13 @@ export class HistoryView extends WideView {
   }
 
   update(state: HistoryState): void {
+    if (state.markers !== this.#state?.markers || state.actions !== this.#state.actions)
+      this.#faults = faultsIn(state, this.t);
     this.#state = state;
     if (state.operations !== this.#operations) {
       this.#lanes = lay(state.operations, this.#lanes, this.#operations ?? []);
       this.#operations = state.operations;
       this.#foundNoError = false;
-    }
-    if (state.markers !== this.#markers) {
-      this.#markers = state.markers;
-      this.#faults = faultsIn(state, this.t);
     }
     const report = state.check.status === 'checked' ? state.check.report : null;
     const isNew = report !== this.#report;
@@ -459,11 +455,9 @@ export class HistoryView extends WideView {
 }
 
 /** The faults, repairs and violations of a run, in their order. */
-function faultsIn({ markers, settings = {} }: HistoryState, t: PanelStrings): Fault[] {
+function faultsIn({ markers, actions }: HistoryState, t: PanelStrings): Fault[] {
   const violations = markers
     .filter(({ kind }) => kind === 'violation')
     .map(({ step, timeMs }) => ({ at: { step, timeMs }, text: wordsOf(t).violation, isRepair: false }));
-  return [...actionsIn(markers, settings).flatMap((action) => faultOf(action, t) ?? []), ...violations].sort(
-    (a, b) => a.at.step - b.at.step,
-  );
+  return [...actions.flatMap((action) => faultOf(action, t) ?? []), ...violations].sort((a, b) => a.at.step - b.at.step);
 }

@@ -1,4 +1,5 @@
 import type { HistoryFile } from '../../analysis/clients/history-file.js';
+import { stalenessOf } from '../../analysis/clients/stale-reads.js';
 import * as is from '../../engine/arguments.js';
 import { can, type Run } from '../../engine/run.js';
 import { whileAlive } from '../../store/failure.js';
@@ -8,8 +9,7 @@ import { objectWith, orNull, span } from '../../store/session/stored-shapes.js';
 import { marksFromDom } from '../../ui/graphics/dom-to-marks.js';
 import type { PanelContext, RunMount, RunPanel } from '../../ui/panel.js';
 import { Check } from './check.js';
-import { ClusterFeed } from './cluster-feed.js';
-import { HistoryFeed } from './feed.js';
+import { HistoryFeed, operationOf } from './feed.js';
 import { fileHeader, filePicker } from './file-controls.js';
 import { HistoryView } from './history.js';
 import { ImportedHistory, initialOption } from './imported.js';
@@ -124,13 +124,13 @@ class HistoryPanel implements RunPanel, Resumable {
     const { operations, cluster } = this.#feed.read(run);
     this.#view.update({
       operations,
-      operationOf: (view) => cluster.operationOf(view, operations, run),
+      operationOf: (view) => ({ ...operationOf(view, cluster), stale: stalenessOf(view, operations, run) }),
       leaderships: can(run, 'raft') ? cluster.leaderships : null,
       timeMs,
       endTimeMs,
       playing: store.state.playing,
       markers: store.summary.markers,
-      settings: run.experiment.cluster,
+      actions: cluster.actions,
       check: branch === this.#checkedBranch ? this.#runCheck.state : { status: 'none' },
       tools: filePicker(root, t),
     });
@@ -147,9 +147,10 @@ class HistoryPanel implements RunPanel, Resumable {
     this.#shown = { file, imported };
     this.#view.update({
       operations: imported.operations,
-      operationOf: (view) => new ClusterFeed().operationOf(view, imported.operations),
+      operationOf,
       leaderships: null,
       markers: [],
+      actions: [],
       playing: false,
       timeMs: Number.POSITIVE_INFINITY,
       endTimeMs: imported.end,

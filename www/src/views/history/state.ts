@@ -2,7 +2,7 @@
 
 import type { TemplateResult } from 'lit';
 import type { Failure, HistoryReport, Marker, OperationView } from '../../analysis/index.js';
-import type { Leadership, Operation, Settings } from './drawing/facts.js';
+import type { Leadership, Operation, TimedAction } from './drawing/facts.js';
 import type { ImportedHistory } from './imported.js';
 import type { Recalled } from './values.js';
 import type { Span } from './window.js';
@@ -22,8 +22,7 @@ export interface HistoryState {
   /** `null` if the history has no terms. */
   leaderships: readonly Leadership[] | null;
   markers: readonly Marker[];
-  /** The cluster's own settings, which tell a repair from a fault. A file has none. */
-  settings?: Settings;
+  actions: readonly TimedAction[];
   timeMs: number;
   endTimeMs: number;
   playing: boolean;

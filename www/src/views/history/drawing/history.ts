@@ -4,7 +4,7 @@
 // 2. `plan` gives each fact its place.
 // 3. `paint` makes the marks of what has happened by now.
 //
-// The Lab has its own facts and places, in ../chart.ts, and the same painters.
+// The Lab shares cluster-reader.ts and the painters. It has its own places, in ../chart.ts.
 
 import { checkOf } from '../../../analysis/clients/history-check.js';
 import { can, type Run } from '../../../engine/run.js';
