@@ -203,9 +203,9 @@ test('pointing or moving by keyboard tells the values at that moment, while the 
   // At the call of an operation: the key that it is about, as it was before.
   await element.locator('[data-op="1"]').focus();
   await page.keyboard.press('ArrowRight');
-  await expect.poll(() => held.textContent()).toMatch(/^State machines: x = first\s*$/);
+  await expect.poll(() => held.textContent()).toMatch(/^State machines: x = first on S1 S2 S3 S4 S5\s*$/);
   await page.keyboard.press('ArrowLeft');
-  await expect.poll(() => held.textContent()).toMatch(/^State machines: y = ∅\s*$/);
+  await expect.poll(() => held.textContent()).toMatch(/^State machines: y = ∅ on S1 S2 S3 S4 S5\s*$/);
   await expect.poll(() => position(element)).toEqual(before);
 
   // Of another branch what has become of it.
@@ -219,7 +219,7 @@ test('pointing or moving by keyboard tells the values at that moment, while the 
   });
   const read = (await history()).find(({ kind }) => kind === 'get');
   await element.locator(`[data-op="${read?.id}"]`).hover();
-  await expect.poll(() => held.textContent()).toMatch(/^State machines: y = anew\s*$/);
+  await expect.poll(() => held.textContent()).toMatch(/^State machines: y = anew on S1 S2 S3 S4 S5\s*$/);
   expect(problems).toEqual([]);
 });
 

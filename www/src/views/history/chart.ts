@@ -2,7 +2,7 @@
 //
 // It has three parts, so that the clients can scroll between the leaders and the times. Only what is in view gets marks.
 
-import { bisectLeft } from 'd3-array';
+import { bisectLeft, sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { OperationView } from '../../analysis/index.js';
 import type { PanelStrings } from '../../i18n/index.js';
@@ -10,11 +10,11 @@ import { THEME } from '../../ui/graphics/mark-view.js';
 import { box, type Mark } from '../../ui/graphics/marks.js';
 import type { Leadership, Operation } from './drawing/facts.js';
 import type { Fault } from './drawing/labels.js';
-import { paintAxis, paintFaultLine, paintFlag } from './drawing/paint/annotations.js';
+import { paintAxis, paintFaultLine, paintFlag, paintUnlabelled } from './drawing/paint/annotations.js';
 import { Canvas } from './drawing/paint/canvas.js';
 import { paintLeaders } from './drawing/paint/leaders.js';
 import { paintBar, paintClientRows, paintDot, paintMissed, paintOpenEnd } from './drawing/paint/operations.js';
-import { flagsHeight, placeFlags, placeTicks, type Tick } from './drawing/plan/annotations.js';
+import { type Flag, flagsHeight, placeFlags, placeTicks, type Tick } from './drawing/plan/annotations.js';
 import { linearAxis } from './drawing/plan/axis.js';
 import { type Bar, barOf, type ClientRow, labelBeside } from './drawing/plan/bars.js';
 import { type Density, FLAT, gutterFor, HEIGHT, type Layout, type Surroundings, TALL } from './drawing/plan/layout.js';
@@ -35,6 +35,8 @@ const OVERSCAN_PX = 80;
 const FAULTS_APART_PX = 8;
 /** If more faults than this are in view, their lines do not cross the operations. */
 const MAX_FAULT_LINES = 12;
+/** Between the number of unlabelled faults and the first text. */
+const COUNT_GAP_PX = 12;
 const TIMES_APART_PX = 140;
 /** A narrower bar has no room for the number of its dot. */
 const MIN_NUMBERED_PX = 26;
@@ -113,13 +115,14 @@ export function chartOf(scene: Scene): Chart {
   const layout = layoutOf(scene);
   const canvases = [0, 1, 2].map(() => new Canvas(layout, { step: Infinity, timeMs: scene.endTimeMs }, [], THEME));
   const [above, middle, below] = canvases as [Canvas, Canvas, Canvas];
-  const flags = placeFlags(faultsInView(scene.faults, layout), 1, layout);
+  const { flags, unlabelled } = flagsInView(scene.faults, above);
 
   const leadersTop = scene.imported ? 0 : flagsHeight(1) + 1;
   const rows = leaderRows(scene, layout, leadersTop);
   const leadersPx = leadersTop + rows.length * (HEIGHT.leader + FLAT.leader);
   paintLeaders(above, rows);
   for (const flag of flags) paintFlag(above, flag, leadersTop, leadersPx);
+  paintUnlabelled(above, unlabelled, 0);
 
   const starts = tops(scene.lanes, layout);
   const height = starts.at(-1) as number;
@@ -142,13 +145,27 @@ export function chartOf(scene: Scene): Chart {
   };
 }
 
-function faultsInView(faults: readonly Fault[], { axis }: Layout): Fault[] {
-  let last = -Infinity;
-  return faults.filter(({ at }) => {
-    if (!axis.includes(at) || axis.x(at) - last < FAULTS_APART_PX) return false;
-    last = axis.x(at);
-    return true;
-  });
+/** The faults in view, and the number of those without a text. Faults of one time share a text, because no zoom separates them. */
+function flagsInView(faults: readonly Fault[], canvas: Canvas): { flags: Flag[]; unlabelled: number } {
+  const { layout, words } = canvas;
+  const { axis, left, right } = layout;
+  const inView = faults.filter(({ at }) => axis.includes(at));
+  const groups: (Fault & { count: number })[] = [];
+  for (const fault of inView) {
+    const last = groups.at(-1);
+    if (!last || axis.x(fault.at) - axis.x(last.at) >= FAULTS_APART_PX) groups.push({ ...fault, count: 1 });
+    else if (last.at.timeMs === fault.at.timeMs) {
+      const [text, isRepair] = [last.text + words.comma + fault.text, last.isRepair && fault.isRepair];
+      if (canvas.px(text) <= (right - left) / 2)
+        groups[groups.length - 1] = { at: last.at, text, isRepair, count: last.count + 1 };
+    }
+  }
+  const placeFrom = (start: number) => {
+    const flags = placeFlags(groups, 1, layout, start);
+    return { flags, unlabelled: inView.length - sum(groups, ({ count }, i) => (flags[i]?.px ? count : 0)) };
+  };
+  const placed = placeFrom(0);
+  return placed.unlabelled === 0 ? placed : placeFrom(canvas.px(words.unlabelled(inView.length)) + COUNT_GAP_PX);
 }
 
 /**
@@ -229,6 +246,8 @@ function paintPoint(canvas: Canvas, bar: Bar, points: Points): void {
   const point = points.get(bar.operation.view.id);
   const at = point && { step: 0, timeMs: point.timeMs };
   if (!at || !axis.includes(at)) return;
+  // A write without an answer can take effect during a later operation of its row, which its dot would seem to belong to.
+  if (bar.operation.view.outcome !== 'ok' && axis.x(at) > Math.max(bar.right, bar.limit - 1)) return;
   paintDot(canvas, axis.x(at), bar);
   const [number, x, y] = [String(point.number), axis.x(at) + 5, bar.y + barPx + 6];
   if (bar.right - bar.left >= MIN_NUMBERED_PX && x + canvas.px(number) <= bar.limit)

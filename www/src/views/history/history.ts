@@ -272,7 +272,7 @@ export class HistoryView extends WideView {
       point: id === null ? undefined : this.#points.get(id),
       isUnplaced: id !== null && this.#unplaced().has(id),
       cursorMs: this.#cursor,
-      recalled: moment === undefined || imported ? null : this.#past.recall(moment),
+      recalled: moment === undefined || imported ? null : this.#past.recall(moment, op),
       lanes: this.#lanes,
       markers,
       imported,

@@ -59,8 +59,8 @@ class HistoryPanel implements RunPanel, Resumable {
     this.#runCheck = new Check(context.invalidate);
     this.#fileCheck = new Check(context.invalidate);
     this.#view = new HistoryView(context, {
-      recall: (timeMs) => {
-        const holdings = whileAlive(() => this.#run && this.#stateAtTime.at(this.#run, timeMs));
+      recall: (timeMs, operation) => {
+        const holdings = whileAlive(() => this.#run && this.#stateAtTime.at(this.#run, timeMs, operation));
         return holdings && { holdings };
       },
       eventOf: (operation) => this.#run && eventOf(this.#run, operation),

@@ -1,6 +1,8 @@
 // The state machines at any time, read without moving the run.
 
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { openCluster } from '../../../testing/open-cluster.js';
+import type { OperationView } from '../../analysis/index.js';
 import { Cluster } from '../../engine.js';
 import { holdingsOf, StateAtTime } from './state-at-time.js';
 
@@ -49,7 +51,7 @@ test('a future time has no state', () => {
   expect(state.at(cluster, 1_501)).toBe(null);
 });
 
-test('a lagging server has an older value; a crashed server or a non-member has none', async () => {
+test('a lagging server has an older value; a crashed server or a spare has none', async () => {
   const small = await Cluster.create({ servers: 3, spares: 1, seed: 1 });
   small.runUntil({ type: 'leader' });
   const leader = small.frame().servers.find(({ role }) => role === 3)?.id ?? 0;
@@ -74,4 +76,57 @@ test('a lagging server has an older value; a crashed server or a non-member has 
   small.crash(late);
   expect(holdingsOf(small)).toEqual({ servers: [], keys: [] });
   small.dispose();
+});
+
+/** A cluster that S1 leads, and whose members all hold x = 1. */
+async function openWritten(servers: number, spares = 0): Promise<Cluster> {
+  const run = await openCluster({ servers, spares, seed: 1, preset: 'paper' });
+  run.timeout(1);
+  run.advance(100);
+  run.client('a').put('x', '1');
+  run.advance(200);
+  return run;
+}
+
+function readLocally(run: Cluster, server: number): OperationView {
+  run.act({ type: 'clientRead', client: 'b', key: 'x', mode: 'local', server });
+  return run.history().at(-1) as OperationView;
+}
+
+test('the servers of both clusters have their values after a forced recovery', async () => {
+  using run = await openWritten(5);
+  run.partition([[1, 2, 3, 4], [5]]);
+  run.act({ type: 'force', servers: [5] });
+  run.restart(5);
+  run.advance(500);
+  run.client('a').put('x', '2', { server: 5 });
+  run.client('c').put('x', '3', { server: 1 });
+  run.advance(200);
+  expect(holdingsOf(run).keys[0]?.held.map(({ value, servers }) => `${value}: ${servers}`)).toEqual(
+    expect.arrayContaining(['3: 1,2,3,4', '2: 5']),
+  );
+});
+
+test('a leader that was cut off and removed still has its value', async () => {
+  using run = await openWritten(3);
+  run.partition([[1], [2, 3]]);
+  run.timeout(2);
+  run.advance(200);
+  run.act({ type: 'changeMembership', remove: 1, server: 2 });
+  run.client('a').put('x', '2', { server: 2 });
+  run.advance(300);
+  expect(holdingsOf(run).keys[0]?.held).toEqual([
+    { value: '2', servers: [2, 3] },
+    { value: '1', servers: [1] },
+  ]);
+});
+
+test.for([
+  { who: 'a spare', server: 4, servers: [1, 2, 3, 4] },
+  { who: 'a member', server: 2, servers: [1, 2, 3] },
+])('$who that answered a read is included, although it crashed at the same time', async ({ server, servers }) => {
+  using run = await openWritten(3, 1);
+  const read = readLocally(run, server);
+  run.crash(server);
+  expect(state.at(run, read.calledMs, read)?.servers).toEqual(servers);
 });

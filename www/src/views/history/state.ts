@@ -44,8 +44,8 @@ export interface Outlook {
 
 /** What the view asks about the run. */
 export interface Past {
-  /** The state machines at a time. */
-  recall(timeMs: number): Recalled | null;
+  /** The state machines at a time, with that of the server that got `operation`. */
+  recall(timeMs: number, operation?: OperationView): Recalled | null;
   /** The event that completed an operation, or invoked it if it is pending. `null`: that is after the playhead. */
   eventOf(operation: OperationView): number | null;
 }

@@ -2,13 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { Random } from '../../../../../course/challenges/exercises/random.js';
+import { openCluster } from '../../../../testing/open-cluster.js';
 import { randomSandboxAction } from '../../../../testing/random-actions.js';
 import { seedsUpTo, sized } from '../../../../testing/sized.js';
 import { readMembership } from '../../../analysis/cluster/membership.js';
 import { isOldLeader } from '../../../analysis/cluster/newest.js';
 import { ROLE, STATUS } from '../../../engine/frame.js';
 import type { RunState } from '../../../engine/run.js';
-import { type Action, Cluster, RaftError } from '../../../engine.js';
+import { type Action, type Cluster, RaftError } from '../../../engine.js';
 import { HistoryFeed, operationOf } from '../feed.js';
 import type { Leadership } from './facts.js';
 import { StoryReader } from './story-reader.js';
@@ -69,13 +70,13 @@ function attempt(cluster: Cluster, actions: Action[]): void {
     try {
       cluster.act(action);
     } catch (error) {
-      if (!(error instanceof RaftError) || error.code === 'panic') throw error;
+      if (!(error instanceof RaftError) || error.code === 'internal') throw error;
     }
 }
 
 /** Without CheckQuorum, a leader that is cut off goes on leading. */
 async function openWithLeader(seed: number): Promise<Cluster> {
-  const cluster = await Cluster.create({ servers: SERVERS.length, seed, preset: 'paper' });
+  const cluster = await openCluster({ servers: SERVERS.length, seed, preset: 'paper' });
   cluster.timeout(1);
   cluster.advance(100);
   cluster.client('A').put('x', '1');

@@ -7,7 +7,6 @@ import { isOldLeader, newestServer } from '../../../analysis/cluster/newest.js';
 import { markersOf } from '../../../analysis/events/marker-feed.js';
 import type { EventView, FrameServer, Marker } from '../../../analysis/index.js';
 import { ROLE, STATUS } from '../../../engine/frame.js';
-import { ALL_EVENTS } from '../../../engine/last-events.js';
 import { can, type Run, type RunState } from '../../../engine/run.js';
 import type { Position } from '../../../scenario/presentation/story.js';
 import { actionsIn, type Instant, type Leadership, type Period, type TimedAction } from './facts.js';
@@ -23,6 +22,8 @@ const LEADER_EVENTS = [
   'entriesTruncated',
   'snapshotInstalled',
 ] as const;
+/** The most events that the engine returns in one call. */
+export const MAX_EVENTS = 1_000_000;
 
 /** Each call reads only the steps that are new. The run must stay on one branch. */
 export class ClusterReader {
@@ -54,7 +55,7 @@ export class ClusterReader {
     this.#markers = markers;
     if (end.step > this.#step) {
       const last = run.frame().header.step === end.step ? run : run.at(end.step);
-      const events = last.lastEvents({ kinds: [...LEADER_EVENTS, 'resent'], since: this.#nextEvent, limit: ALL_EVENTS });
+      const events = last.lastEvents({ kinds: [...LEADER_EVENTS, 'resent'], since: this.#nextEvent, limit: MAX_EVENTS });
       this.#nextEvent = last.frame().header.events;
       this.#readRetries(events, end);
       if (can(run, 'raft')) this.#readSteps(events, end);

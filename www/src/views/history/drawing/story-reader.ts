@@ -4,10 +4,9 @@ import { hasClientLatency, serviceOf } from '../../../analysis/clients/read-serv
 import { retriesIn } from '../../../analysis/clients/retries.js';
 import { isWrite, stalenessOf } from '../../../analysis/clients/stale-reads.js';
 import type { EventView, OperationView } from '../../../analysis/index.js';
-import { ALL_EVENTS } from '../../../engine/last-events.js';
 import { can, type Run, type RunState } from '../../../engine/run.js';
 import type { Position } from '../../../scenario/presentation/story.js';
-import { ClusterReader } from './cluster-reader.js';
+import { ClusterReader, MAX_EVENTS } from './cluster-reader.js';
 import { type Facts, type Instant, type Leadership, newAttempt, type Operation } from './facts.js';
 
 /** An operation changes only in a step with one of these. */
@@ -50,7 +49,7 @@ export class StoryReader {
     const run = this.#run;
     const retries = Map.groupBy([...this.#cluster.retries.values()].flat(), ({ at }) => at.step);
     const last = run.frame().header.step === end.step ? run : run.at(end.step);
-    const events = last.lastEvents({ kinds: EVENTS, since: this.#nextEvent, limit: ALL_EVENTS });
+    const events = last.lastEvents({ kinds: EVENTS, since: this.#nextEvent, limit: MAX_EVENTS });
     this.#nextEvent = last.frame().header.events;
     const violations = last.violations();
     const eventsAt = Map.groupBy(events, ({ step }) => step);

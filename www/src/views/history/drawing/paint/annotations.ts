@@ -19,6 +19,11 @@ export function paintFlag(canvas: Canvas, flag: Flag, top: number, bottom: numbe
   if (px > 0) canvas.text(text, left < x ? left + px : left, y, { fill: colour, anchor: left < x ? 'end' : 'start' });
 }
 
+/** Counts the faults and repairs whose texts had no room. `top` is that of the highest row of texts. */
+export function paintUnlabelled(canvas: Canvas, count: number, top: number): void {
+  if (count > 0) canvas.text(canvas.words.unlabelled(count), 0, top + HEIGHT.flag / 2);
+}
+
 /** The dashed line of a fault, behind the operations. */
 export function paintFaultLine(canvas: Canvas, flag: Flag, top: number, bottom: number): void {
   canvas.upright(flag.x, top, bottom, { stroke: colourOf(flag), strokeOpacity: 0.6, dash: [3, 3] });

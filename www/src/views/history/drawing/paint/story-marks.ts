@@ -4,7 +4,7 @@ import { box } from '../../../../ui/graphics/marks.js';
 import { HEIGHT } from '../plan/layout.js';
 import type { Plan } from '../plan/plan.js';
 import { verdictAt } from '../verdict.js';
-import { paintAxis, paintFaultLine, paintFlag } from './annotations.js';
+import { paintAxis, paintFaultLine, paintFlag, paintUnlabelled } from './annotations.js';
 import type { Canvas } from './canvas.js';
 import { paintLeaders } from './leaders.js';
 import { paintBar, paintClientRows, paintDot, paintMissed, paintOpenEnd } from './operations.js';
@@ -18,6 +18,7 @@ export function paintStory(canvas: Canvas, plan: Plan): void {
   const dots = values.flatMap((lane) => knownDots(canvas, lane.dots));
   const flags = plan.flags.filter(({ at }) => canvas.has(at));
   if (omitted) canvas.text(canvas.words.omitted(omitted), 0, HEIGHT.omitted / 2 - 1);
+  paintUnlabelled(canvas, flags.filter(({ px }) => px === 0).length, omitted === null ? 0 : HEIGHT.omitted);
   if (leaders.length > 0)
     canvas.line(0, plan.layout.right, clientsTop + 0.5, { stroke: 'line-strong', strokeOpacity: 0.4 });
   paintClientRows(canvas, clients);

@@ -38,9 +38,10 @@ export const flagsHeight = (rows: number): number => (rows > 0 ? rows * HEIGHT.f
 
 /**
  * Places the texts of faults. Each stands right or left of its line, in the lowest row in which no other text or line meets it.
- * Otherwise it is left out.
+ * Otherwise it is left out, and its `px` is 0. No text begins before `start`.
  */
-export function placeFlags(faults: readonly Fault[], rows: number, { axis, measure, width }: Layout): Flag[] {
+export function placeFlags(faults: readonly Fault[], rows: number, layout: Layout, start = 0): Flag[] {
+  const { axis, measure, width } = layout;
   const flags: Flag[] = [];
   const lines = faults.map(({ at }) => axis.x(at));
   const covers = (left: number, px: number, line: number) =>
@@ -48,7 +49,7 @@ export function placeFlags(faults: readonly Fault[], rows: number, { axis, measu
   for (const [i, fault] of faults.entries()) {
     const text = (isNarrow({ width }) && fault.shortText) || fault.text;
     const [x, px] = [lines[i] as number, measure(text, SMALL_FONT)];
-    const sides = [x + GAP_PX.ownLine, x - GAP_PX.ownLine - px].filter((left) => left >= 0 && left + px <= width);
+    const sides = [x + GAP_PX.ownLine, x - GAP_PX.ownLine - px].filter((left) => left >= start && left + px <= width);
     const isApart = (left: number, other: Flag) =>
       other.px === 0 || left > other.left + other.px + GAP_PX.text || left + px < other.left - GAP_PX.text;
     const free = Array.from({ length: rows }, (_, row) => sides.map((left) => ({ left, row })))

@@ -5,6 +5,7 @@ import type { Colour } from '../../../../ui/graphics/palette.js';
 import { staleColour } from '../../../shared/clients/colours.js';
 import { type Attempt, compare, type Instant, type Operation, ranTwiceBeforeEnd } from '../facts.js';
 import { flatLabelsOf, type Label, labelsOf } from '../labels.js';
+import { outlasts } from './dots.js';
 import { type Layout, SMALL_FONT, TALL } from './layout.js';
 
 /** A narrower bar holds no label. */
@@ -76,11 +77,13 @@ export function barOf(operation: Operation, y: number, end: Instant, layout: Lay
   return { operation, y, parts, left, right, limit: layout.right, alarm };
 }
 
-/** For each operation of a client, the first row that is free when it is called. */
-export function rowsOf(operations: readonly Operation[]): number[] {
+/** For each operation of a client, the first row that is free when it is called. With `orders`, a row is taken until its last dot. */
+export function rowsOf(operations: readonly Operation[], orders: readonly Operation[][] = []): number[] {
   const lastOfRow: Operation[] = [];
   return operations.map((operation) => {
-    const free = lastOfRow.findIndex(({ to }) => to && compare(to, operation.from) <= 0);
+    const free = lastOfRow.findIndex(
+      (last) => last.to && compare(last.to, operation.from) <= 0 && !outlasts(last, operation, orders),
+    );
     const row = free < 0 ? lastOfRow.length : free;
     lastOfRow[row] = operation;
     return row;

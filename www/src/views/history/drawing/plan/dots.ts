@@ -37,6 +37,16 @@ export function ordersToDraw(orders: readonly number[][], operations: readonly O
   return explains && known.length <= MAX_VALUE_LANES ? known : [];
 }
 
+/**
+ * Whether an operation can take effect only after another one's call, because its order has one before it that was called no earlier.
+ * That happens to a write whose client has given up.
+ */
+export function outlasts(operation: Operation, other: Operation, orders: readonly Operation[][]): boolean {
+  return orders.some((order) =>
+    order.slice(0, order.indexOf(operation) + 1).some(({ from }) => compare(other.from, from) <= 0),
+  );
+}
+
 /** Each dot is halfway between its earliest and its latest place, as far from its neighbours and its bar's ends as all can be. */
 export function placeDots(order: readonly Operation[], bars: readonly Bar[]): Dot[] {
   let value: string | null = null;
@@ -51,7 +61,7 @@ export function placeDots(order: readonly Operation[], bars: readonly Bar[]): Do
     let [latest, fits] = [Infinity, true];
     for (const [i, dot] of [...dots.entries()].reverse()) {
       const [low, next, { operation, right, limit }] = [earliest[i] as number, dots[i + 1], dot.bar];
-      latest = Math.min(latest - gap, hasSucceeded(operation) ? right - inset : Math.max(low, limit));
+      latest = Math.min(latest - gap, (hasSucceeded(operation) ? right : limit) - inset);
       fits &&= low <= latest;
       // Nobody knows when a write without an answer took effect, so its dot stands just before the next operation.
       const isUnsure = operation.attempts[0]?.outcome !== 'ok' && next;

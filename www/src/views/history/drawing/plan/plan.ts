@@ -33,6 +33,7 @@ const MAX_TALL_ROWS = 7;
 const MAX_FLAG_ROWS = 3;
 /** Between two rows of one client. */
 const ROW_GAP_PX = 4;
+const DOTTED_ROW_GAP_PX = 9;
 
 export interface View extends Surroundings {
   /** The available height. The drawing uses tighter spacing to fit it, but may still be higher. */
@@ -117,9 +118,8 @@ function planWith(facts: Facts, excerpt: Excerpt, view: View, spacing: Spacing):
   const { highlight, check } = view;
   const { omitted } = excerpt;
   const layout = fitLayout(excerpt, roomFor(excerpt, view, spacing));
-  const flags = placeFlags(excerpt.faults, MAX_FLAG_ROWS, layout);
-  const leadersTop =
-    (omitted === null ? 0 : HEIGHT.omitted) + flagsHeight(Math.max(0, ...flags.map(({ row }) => row + 1))) + 1;
+  const { flags, rows } = flagsOf(excerpt.faults, layout);
+  const leadersTop = (omitted === null ? 0 : HEIGHT.omitted) + flagsHeight(rows) + 1;
   let y = leadersTop;
   /** Returns the top of a new part. */
   function take(px: number, gap: number): number {
@@ -136,8 +136,13 @@ function planWith(facts: Facts, excerpt: Excerpt, view: View, spacing: Spacing):
   // Clients keep their order from one excerpt to the next.
   const names = [...new Set(facts.operations.map(({ view: { client } }) => client))];
   const ordered = byClient(excerpt).sort(([a], [b]) => names.indexOf(a) - names.indexOf(b));
+  const orders =
+    check && omitted === null && !hides(highlight, 'state') ? ordersToDraw(check.orders, facts.operations) : [];
+  // A dot is on the lower edge of its bar, and must not touch the next row.
+  const rowPx = spacing.barPx + (orders.length > 0 ? DOTTED_ROW_GAP_PX : ROW_GAP_PX);
   const clients = ordered.map(([name, own]) => {
-    const bars = placeBars(own, y, excerpt.end, layout);
+    const tops = rowsOf(own, orders).map((row) => y + row * rowPx);
+    const bars = placeBars(own, tops, excerpt.end, layout);
     const height = Math.max(...bars.map((bar) => bar.y)) - y + spacing.barPx;
     return { name, y: take(height, spacing.row), height, bars };
   });
@@ -145,8 +150,6 @@ function planWith(facts: Facts, excerpt: Excerpt, view: View, spacing: Spacing):
   const broken = bars.find(({ operation }) => operation.view.id === check?.brokenBy);
   if (broken) broken.alarm ??= staleColour(check?.isAllowed);
 
-  const orders =
-    check && omitted === null && !hides(highlight, 'state') ? ordersToDraw(check.orders, facts.operations) : [];
   take(0, orders.length > 0 ? ROW_GAP_PX : 0);
   const values = orders.map((order) => ({
     key: (order[0] as Operation).view.key,
@@ -164,12 +167,17 @@ function planWith(facts: Facts, excerpt: Excerpt, view: View, spacing: Spacing):
   return { layout, facts, check, omitted, height: Math.ceil(y), ...places };
 }
 
-/** The bars of one client. Those that overlap get further rows. */
-function placeBars(operations: readonly Operation[], top: number, end: Instant, layout: Layout): Bar[] {
-  const rows = rowsOf(operations);
-  const bars = operations.map((one, i) =>
-    barOf(one, top + (rows[i] as number) * (layout.barPx + ROW_GAP_PX), end, layout),
-  );
+/** If a text has no room, there is one more row. It holds the remaining texts if it can, and otherwise their number. */
+function flagsOf(faults: readonly Fault[], layout: Layout): { flags: Flag[]; rows: number } {
+  const tries = [MAX_FLAG_ROWS, MAX_FLAG_ROWS + 1].map((rows) => placeFlags(faults, rows, layout));
+  const whole = tries.find((flags) => flags.every(({ px }) => px > 0));
+  const flags = whole ?? (tries[0] as Flag[]);
+  return { flags, rows: Math.max(0, ...flags.map(({ row }) => row + 1)) + (whole ? 0 : 1) };
+}
+
+/** The bars of one client. */
+function placeBars(operations: readonly Operation[], tops: readonly number[], end: Instant, layout: Layout): Bar[] {
+  const bars = operations.map((one, i) => barOf(one, tops[i] as number, end, layout));
   for (const row of Map.groupBy(bars, ({ y }) => y).values()) {
     let start = layout.left;
     for (const [i, bar] of row.entries()) {
