@@ -76,7 +76,7 @@ function attempt(cluster: Cluster, actions: Action[]): void {
 
 /** Without CheckQuorum, a leader that is cut off goes on leading. */
 async function openWithLeader(seed: number): Promise<Cluster> {
-  const cluster = await openCluster({ servers: SERVERS.length, seed, preset: 'paper' });
+  const cluster = await openCluster({ servers: SERVERS.length, spares: 0, seed, preset: 'paper' });
   cluster.timeout(1);
   cluster.advance(100);
   cluster.client('A').put('x', '1');
