@@ -459,5 +459,7 @@ function faultsIn({ markers, actions }: HistoryState, t: PanelStrings): Fault[] 
   const violations = markers
     .filter(({ kind }) => kind === 'violation')
     .map(({ step, timeMs }) => ({ at: { step, timeMs }, text: wordsOf(t).violation, isRepair: false }));
-  return [...actions.flatMap((action) => faultOf(action, t) ?? []), ...violations].sort((a, b) => a.at.step - b.at.step);
+  return [...actions.flatMap((action) => faultOf(action, t) ?? []), ...violations].sort(
+    (a, b) => a.at.step - b.at.step,
+  );
 }

@@ -55,7 +55,11 @@ export class ClusterReader {
     this.#markers = markers;
     if (end.step > this.#step) {
       const last = run.frame().header.step === end.step ? run : run.at(end.step);
-      const events = last.lastEvents({ kinds: [...LEADER_EVENTS, 'resent'], since: this.#nextEvent, limit: MAX_EVENTS });
+      const events = last.lastEvents({
+        kinds: [...LEADER_EVENTS, 'resent'],
+        since: this.#nextEvent,
+        limit: MAX_EVENTS,
+      });
       this.#nextEvent = last.frame().header.events;
       this.#readRetries(events, end);
       if (can(run, 'raft')) this.#readSteps(events, end);
