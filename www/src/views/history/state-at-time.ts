@@ -11,7 +11,8 @@ export class StateAtTime {
   at(run: Run, timeMs: number, operation?: OperationView): Holdings | null {
     const { branch, endTimeMs } = run.frame().header;
     if (timeMs > endTimeMs) return null;
-    const [step, isAtCall] = [run.stepAt(timeMs), timeMs === operation?.calledMs];
+    const step = run.stepAt(timeMs);
+    const isAtCall = timeMs === operation?.calledMs;
     const key = `${branch} ${step} ${isAtCall && operation.id} ${operation?.server}`;
     if (this.#last?.run === run && this.#last.key === key) return this.#last.holdings;
     const holdings = holdingsOf(run.at(isAtCall ? stepOfCall(run, operation) : step), operation?.server);

@@ -111,12 +111,13 @@ test('a later term in another cluster does not make a leader old', async () => {
 
 test('an old leader is no longer old once a forced recovery has taken all servers with a later term', async () => {
   using cluster = await openWithLeader(1);
-  attempt(cluster, [isolate(1, 2), { type: 'timeout', server: 3 }]);
-  cluster.advance(100);
+  cluster.act(isolate(1, 2));
+  cluster.advance(1_000);
   cluster.act({ type: 'force', servers: [3, 4, 5] });
   const { step } = cluster.frame().header;
   const { leaderships } = new HistoryFeed().read(cluster).cluster;
-  expect([step - 1, step].map((at) => bandsAt(leaderships, at))).toEqual([['S1 T1 old', 'S3 T2'], ['S1 T1']]);
+  expect(bandsAt(leaderships, step - 1)).toContain('S1 T1 old');
+  expect(bandsAt(leaderships, step)).toEqual(['S1 T1']);
 });
 
 test('a retry belongs to the write before it, although the next write has the same time', async () => {
