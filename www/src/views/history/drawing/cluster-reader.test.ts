@@ -84,7 +84,10 @@ async function openWithLeader(seed: number): Promise<Cluster> {
   return cluster;
 }
 
-test.for(seedsUpTo(sized({ ci: 12, full: 300 })))('session %i has the leaders of the Sandbox', async (seed) => {
+/** In session 82, a leader becomes old in a step without an election. */
+const SEEDS = sized({ ci: [...seedsUpTo(11), 82], full: seedsUpTo(300) });
+
+test.for(SEEDS)('session %i has the leaders of the Sandbox', async (seed) => {
   using cluster = await openWithLeader(seed);
   const random = new Random(seed);
   const feed = new HistoryFeed();

@@ -11,7 +11,7 @@ import { can, type Run, type RunState } from '../../../engine/run.js';
 import type { Position } from '../../../scenario/presentation/story.js';
 import { actionsIn, type Instant, type Leadership, type Period, type TimedAction } from './facts.js';
 
-/** The events that can change who leads, or whether a leader is an old one. */
+/** The events that change who leads, and the rare ones that can change whether a leader is an old one. */
 const LEADER_EVENTS = [
   'becomeLeader',
   'becomeFollower',
@@ -39,6 +39,8 @@ export class ClusterReader {
   /** When each valid lease ends unless it is renewed. That is between two steps. */
   readonly #deadlines = new Map<Leadership, Instant>();
   #markers: readonly Marker[] = [];
+  /** The highest term that has had a leader. */
+  #highestTerm = 0;
   #step = -1;
   #nextEvent = 0;
 
@@ -90,11 +92,29 @@ export class ClusterReader {
     for (let step = this.#step + 1; step <= end.step; step++) {
       const event = eventsAt.get(step)?.find(matters);
       if (!event && step > 0 && !readsEachStep) continue;
-      const state = this.#run.at(step);
-      const now = { step, timeMs: event?.timeMs ?? Math.min(end.timeMs, state.frame().header.timeMs) };
-      this.#expireLeases(now);
-      for (const server of state.frame().servers) this.#readServer(server, state, now);
+      this.#catchUp(step - 1, end);
+      this.#readStep(step, end, event);
     }
+    this.#catchUp(end.step, end);
+  }
+
+  /** Reads the skipped steps after all if a leader has become old in one of them, because a peer got an entry of a later term. */
+  #catchUp(last: number, end: Position): void {
+    const isOverdue = ({ server, term, successor }: Leadership) => {
+      if (successor || term >= this.#highestTerm) return false;
+      const state = this.#run.at(last);
+      return successorOf(state.frame().servers[server - 1] as FrameServer, state) !== undefined;
+    };
+    if (this.#step < last && [...this.#current.values()].some(isOverdue))
+      while (this.#step < last) this.#readStep(this.#step + 1, end);
+  }
+
+  #readStep(step: number, end: Position, event?: EventView): void {
+    const state = this.#run.at(step);
+    const now = { step, timeMs: event?.timeMs ?? Math.min(end.timeMs, state.frame().header.timeMs) };
+    this.#expireLeases(now);
+    for (const server of state.frame().servers) this.#readServer(server, state, now);
+    this.#step = step;
   }
 
   #readServer(server: FrameServer, state: RunState, now: Instant): void {
@@ -113,6 +133,7 @@ export class ClusterReader {
       leadership = { server: id, term, from: now, to: null, successor: null, leases: [] };
       this.leaderships.push(leadership);
       this.#current.set(id, leadership);
+      this.#highestTerm = Math.max(this.#highestTerm, term);
     }
     if (successor) leadership.successor ??= { server: successor.id, at: now };
     const timeMs = this.#readsLeases ? leaseEndMs(state, id) : null;
