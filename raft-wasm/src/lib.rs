@@ -30,7 +30,7 @@ pub use engine::{
 #[cfg(feature = "workshop")]
 pub use workshop::{
     ContrastSimulation, FailureShrinker, HistoryChecker, ScenarioPlayer, StateExplorer, SweepRunner, analyze_logs,
-    export_recording, read_history, replay_trace, scenario_runs,
+    check_answers, export_recording, read_history, replay_trace, scenario_runs,
 };
 
 /// Panics, as a bug would. For tests of how a page handles that.

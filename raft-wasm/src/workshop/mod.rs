@@ -3,6 +3,7 @@
 //! A class with the method `advance` is a task in progress. Each call does one batch of work, so that the caller
 //! can report progress or stop; `free` cancels it.
 
+mod answers;
 mod checker;
 mod contrast;
 mod explorer;
@@ -17,6 +18,7 @@ use raft_sim::chaos::Style;
 use raft_sim::reasons;
 use raft_sim::{RuleName, SimError};
 
+pub use answers::check_answers;
 pub use checker::{HistoryChecker, read_history};
 pub use contrast::ContrastSimulation;
 pub use explorer::StateExplorer;

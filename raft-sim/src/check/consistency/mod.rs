@@ -3,6 +3,7 @@
 //! A [`History`] records each operation with its invocation and completion. It is read from a file ([`HistoryFile`]) or
 //! taken from a run. The checkers see only the history and know nothing about Raft.
 
+mod answers;
 mod clusters;
 mod demand;
 mod file;
@@ -27,6 +28,7 @@ mod value;
 mod verdict;
 mod walk;
 
+pub use answers::{AnswerCheck, Break};
 pub use file::{FileFormat, Hint, HistoryFile, Location, ReadOptions};
 pub use history::{Act, Counts, Expected, History, Model, Operation, Status};
 pub(crate) use level::require_checkers;
