@@ -1,7 +1,7 @@
 // Checks that each pair of a lesson's runs has a comparison, and that its pictures show what its verdicts say.
 
+import { staleReads } from '../../www/src/analysis/clients/history-check.js';
 import { recentOperations } from '../../www/src/analysis/clients/requests.js';
-import { staleReads } from '../../www/src/analysis/clients/stale-reads.js';
 import { isSafetyProperty } from '../../www/src/analysis/cluster/invariants.js';
 import type { Run } from '../../www/src/engine/run.js';
 import { factLine, factOf, operationOf } from '../../www/src/scenario/lessons/comparison.js';

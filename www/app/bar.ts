@@ -15,6 +15,8 @@ import { followTheme } from './theme.js';
  * Unless `loadsEngine` is false, storing the site for offline use waits for the engine.
  */
 export function startSiteBar(onLanguage?: LanguageListener, { loadsEngine = true } = {}): void {
+  // Lets the page's elements download the consistency checkers.
+  document.documentElement.toggleAttribute('data-raft-site', true);
   const bar = document.querySelector('.site-bar') as HTMLElement;
   followTheme(bar.querySelector('#theme'));
   const menu = bar.querySelector('#language') as HTMLSelectElement;

@@ -20,6 +20,7 @@ import type {
   ExplorerConfig,
   ExplorerProgress,
   FaultKind,
+  HistoryCheck,
   HistoryReport,
   Level,
   LogsAnalysis,
@@ -223,6 +224,14 @@ export class Workshop {
   ): Promise<HistoryReport> {
     const [rest, hooks] = split(options);
     return this.#run('checkRun', { recording: saved(recording), ...shapes.checkOptions(rest) }, hooks);
+  }
+
+  /**
+   * Checks each answer that the clients of a run got, up to its current position.
+   * @internal
+   */
+  async checkAnswers(recording: Recorded): Promise<HistoryCheck> {
+    return this.#run('checkAnswers', { recording: saved(recording) }, {});
   }
 
   /**

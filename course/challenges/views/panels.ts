@@ -10,6 +10,7 @@ import { can, type Run } from '../../../www/src/engine/run.js';
 import { storyTrack } from '../../../www/src/figure/story-track.js';
 import type { ContrastWords } from '../../../www/src/i18n/en/contrast.js';
 import { languageIn, type Strings } from '../../../www/src/i18n/index.js';
+import { violationBadge } from '../../../www/src/i18n/violation-cause.js';
 import type { Position } from '../../../www/src/scenario/presentation/story.js';
 import { icon } from '../../../www/src/ui/icons.js';
 import type { PanelContext, RunPanel } from '../../../www/src/ui/panel.js';
@@ -33,7 +34,7 @@ const NOTABLE: EventView['kind'][] = [
 export function status({ store, t, root }: PanelContext<Strings>, session: () => ChallengeSession): RunPanel {
   const words = WORDS[languageIn(t.tag)];
   return {
-    update() {
+    update(run) {
       const { challenge, isSecret } = session();
       const { rules, rulesOff, violations } = store.summary;
       const badge = ({ name, on }: (typeof rules)[number]) => {
@@ -44,7 +45,7 @@ export function status({ store, t, root }: PanelContext<Strings>, session: () =>
       const shown = rules.filter(({ name }) => name === challenge.without || rulesOff.some((off) => off.name === name));
       const violation = mainViolation(violations, undefined);
       render(
-        html`${shown.map(badge)}${violation ? html`<span class="violated">${t.figure.violated(t.invariantName(violation.invariant, violation.name), violation.invariant)}</span>` : nothing}`,
+        html`${shown.map(badge)}${violation ? html`<span class="violated">${violationBadge(violation, run, t)}</span>` : nothing}`,
         root,
       );
     },

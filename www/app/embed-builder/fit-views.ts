@@ -1,8 +1,9 @@
-// Gives a figure with the view `rows` or `history` the height that its story needs.
+// Gives a figure the checker's result, and with the view `rows` or `history` the height that its story needs.
 
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { viewsIn } from '../../src/scenario/presentation/figure.js';
 import type { FigureViews } from '../../src/shell/export/capture.js';
+import { checkHistories } from './checked-history.js';
 
 const PHONE = '360px';
 
@@ -16,12 +17,11 @@ export interface ViewsFit {
 /** Fits the views of an element, which must be ready. Returns `null` if it has neither view, or has a height of its own. */
 export async function fitViews(element: RaftPlayground): Promise<ViewsFit | null> {
   const views = viewsIn(element.getAttribute('show') ?? '');
-  if (!views.includes('rows') && !views.includes('history')) return null;
   const { store } = element.figureViews as FigureViews;
   const isOpening = () => store.state.compared?.run === null && !store.state.compared.state.fatal;
   while (element.isConnected && isOpening()) await new Promise((resolve) => setTimeout(resolve, 20));
-  // A figure with a height of its own needs the checker's verdict too.
-  const ofHistory = views.includes('history') && (await (await import('./checked-history.js')).checkHistories(store));
+  const ofHistory = await checkHistories(store, views.includes('history'));
+  if (!views.includes('rows') && !views.includes('history')) return null;
   const ofRows = views.includes('rows') ? await import('../../src/figure/layout/rows-view.js') : null;
   if (!element.isConnected || element.hasAttribute('height')) return null;
   const byDefault = largerHeight(element);

@@ -7,7 +7,8 @@ import type { Caption } from '../../src/publish/captions/annotations.js';
 import type { RaftPlayground } from '../../src/raft-playground.js';
 import { momentsOfLines, withoutOption } from '../../src/scenario/text-form/editing.js';
 import { figureOf } from '../../src/shell/markup.js';
-import { linesOf } from '../../src/store/sources/source.js';
+import { checker } from '../../src/store/queries/consistency-check.js';
+import { confirmClaims, linesOf } from '../../src/store/sources/source.js';
 import { exposeAsRaft } from '../console.js';
 import { createFigure, type Figure } from '../embed/figure.js';
 import { type AllowRefusal, refusalOf } from './allow-fields.js';
@@ -238,6 +239,7 @@ export class Preview {
 
   async #load(element: RaftPlayground, { figure, publish }: Built): Promise<Loaded | null> {
     await this.#open(element);
+    if (element.cluster) await confirmClaims(element.cluster, checker);
     const published = await publish();
     const isFigure = figureOf(element) !== null;
     const fit = isFigure ? await fitViews(element) : null;

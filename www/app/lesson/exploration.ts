@@ -1,5 +1,5 @@
 import { driftOf, NORMAL_CLOCK_RATE, slowestRate } from '../../src/analysis/clients/clock-drift.js';
-import { staleReads } from '../../src/analysis/clients/stale-reads.js';
+import { staleReads } from '../../src/analysis/clients/history-check.js';
 import { isSafetyProperty } from '../../src/analysis/cluster/invariants.js';
 import type { Failure, Scenario } from '../../src/analysis/index.js';
 import type { ContrastCluster } from '../../src/engine/contrast.js';

@@ -1,8 +1,8 @@
+import { anomalyOf } from '../../src/analysis/clients/anomaly.js';
 import { isSafetyProperty, mainViolation, PAPER_PROPERTIES } from '../../src/analysis/cluster/invariants.js';
 import type { ViolationView } from '../../src/analysis/index.js';
 import type { Cluster } from '../../src/engine.js';
 import { loadStrings, withPanelWords } from '../../src/i18n/index.js';
-import { anomalyOf } from '../../src/sandbox/violations/anomaly.js';
 import { language, t } from './dom.js';
 
 export interface Violation {
@@ -19,7 +19,7 @@ export async function violationOf(cluster: Cluster): Promise<Violation | null> {
   const violation: ViolationView | undefined = mainViolation(cluster.violations(), cluster.experiment.breaks);
   if (!violation) return null;
   const { invariant, name, step } = violation;
-  const anomaly = anomalyOf(violation, () => cluster.history(), cluster);
+  const anomaly = anomalyOf(violation, cluster);
   const { violations, invariantName } = await withPanelWords(await loadStrings(language));
   const text = anomaly ? violations.anomaly(anomaly) : (violations.summaries[invariant] ?? name);
   const isSafety = isSafetyProperty(invariant);

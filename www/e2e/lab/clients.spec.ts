@@ -270,6 +270,44 @@ test('the check finds an order for a linearizable history, and shows it as point
   expect(problems).toEqual([]);
 });
 
+/** Appends twice, and cuts a follower off in between. Only the checker can tell that a read there is stale. */
+const missAppend = () =>
+  element.evaluate((node: Element) => {
+    const { cluster } = node;
+    cluster?.runUntil({ type: 'leader' });
+    const lagging = cluster?.frame().servers.findLast(({ role }) => role !== 3)?.id ?? 0;
+    cluster?.client('a').append('x', 'a');
+    cluster?.advance(200);
+    cluster?.partition([[lagging], [1, 2, 3].filter((id) => id !== lagging)]);
+    cluster?.client('a').append('x', 'a');
+    cluster?.advance(100);
+    node.refresh();
+    return lagging;
+  });
+
+test('a verdict ends with its history, and a stale read is called stale wherever it is named', async () => {
+  await open('#servers=3&seed=11');
+  const server = await missAppend();
+  await show('history');
+  const status = () => element.locator('.check-status').textContent();
+  await element.locator('[data-do="check-history"]').click();
+  await expect.poll(status).toContain('Linearizable. Checked');
+  await element.evaluate((node: Element, at) => {
+    node.cluster?.client('b').get('x', { consistency: 'local', server: at });
+    node.refresh();
+  }, server);
+  await expect.poll(status).toMatch(/^\s*The history has grown/);
+  await expect.poll(() => element.locator('.rung').count()).toBe(0);
+  await expect.poll(() => element.locator('.op.unplaced').count()).toBe(1);
+  await element.locator('[data-do="first-error"]').click();
+  await expect.poll(() => element.locator('.op-details .outcome.wrong').textContent()).toBe('ok (stale)');
+  await element.locator('[data-do="check-history"]').click();
+  await expect
+    .poll(() => element.locator('.rung .why').first().textContent())
+    .toMatch(/operation at [\d,.]+ ms \(b reads/);
+  expect(problems).toEqual([]);
+});
+
 test('a violation names its level and its operations, and leads to them', {
   tags: 'quick',
 }, async () => {

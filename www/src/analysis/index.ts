@@ -32,11 +32,12 @@ export type {
   ViolationView,
 } from '../engine.js';
 export type { ClientView, ServerDetails } from '../generated/glue.js';
-/** The state of servers that run a baseline design. */
+/** The state of servers that run a baseline design, and the consistency checker's result. */
 export type {
   ContrastEventView as ContrastEvent,
   ContrastServerView as ContrastServer,
   Design,
+  HistoryCheck,
   QuorumsView,
 } from '../generated/workshop-glue.js';
 export type {

@@ -1,5 +1,6 @@
 // The types of what the ring shows besides the frame, such as quorums, link qualities, clients and lost messages, and their helpers.
 
+import type { Finding } from './clients/history-check.js';
 import type { Action, OperationView, Scenario } from './index.js';
 
 /** What the ring shows of a run besides its current frame. */
@@ -99,9 +100,8 @@ export interface ClientFact<Operation = OperationView | RefusedChange> {
   operation: Operation;
   /** The server that got the request. */
   server: number | null;
-  stale: boolean;
-  /** The read is stale, and its mode allows that. */
-  isAllowed?: boolean | undefined;
+  /** Why its answer is not linearizable. */
+  finding?: Finding | undefined;
   /** The server has crashed since it answered. A post then draws no line to it. */
   serverCrashed?: boolean;
 }

@@ -1,13 +1,13 @@
 import { html, nothing, render } from 'lit';
 import { mainViolation } from '../analysis/cluster/invariants.js';
 import type { CoreStrings } from '../i18n/index.js';
-import { causeText } from '../i18n/violation-cause.js';
+import { causeText, violationBadge } from '../i18n/violation-cause.js';
 import type { PanelContext, RunPanel } from '../ui/panel.js';
 
 /** Says that a figure's run is not Raft as published, which property it has violated, and which of an operator's actions led to that. */
 export function mount({ store, t, root }: PanelContext<CoreStrings>): RunPanel {
   return {
-    update() {
+    update(run) {
       const { scenario, rules, rulesOff, violations } = store.summary;
       const rule = root.closest('.compared') && rules.find(({ name }) => name === scenario.rule);
       const violation = mainViolation(violations, scenario.breaks);
@@ -19,7 +19,7 @@ export function mount({ store, t, root }: PanelContext<CoreStrings>): RunPanel {
       // Compared runs have one line for their status.
       const cause = violation && !root.closest('.compared') && causeText(violation, t);
       render(
-        html`${label}${violation ? html`<span class="violated">${t.figure.violated(t.invariantName(violation.invariant, violation.name), violation.invariant)}</span>` : nothing}${cause ? html`<span class="violation-cause">${cause}</span>` : nothing}`,
+        html`${label}${violation ? html`<span class="violated">${violationBadge(violation, run, t)}</span>` : nothing}${cause ? html`<span class="violation-cause">${cause}</span>` : nothing}`,
         root,
       );
     },

@@ -44,8 +44,8 @@ test('an event that does not know its cause names neither', () => {
 
 test('the badge of a violation quotes the name of its invariant, or says what happened', () => {
   for (const [t, before, after, anomalies] of [
-    [en, '', ' violated', { I29: 'Stale read', I30: 'Executed twice' }],
-    [zh, '违反了', '', { I29: '过期读', I30: '重复执行' }],
+    [en, '', ' violated', { I30: 'Executed twice' }],
+    [zh, '违反了', '', { I30: '重复执行' }],
   ] as const)
     for (const [id, english] of INVARIANTS) {
       const name = t.invariantName(id, english);

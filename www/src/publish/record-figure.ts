@@ -1,5 +1,6 @@
 // Records a figure for the attribute `recorded`. It works in Node and in a page.
 
+import { checkOf } from '../analysis/clients/history-check.js';
 import { sourceOf } from '../element/attributes.js';
 import { can } from '../engine/run.js';
 import { checkPlayable } from '../moves/check.js';
@@ -14,10 +15,10 @@ import { type RecordOptions, record } from '../scenario/recorded/record.js';
 import { optionsIn, optionsInFile } from '../scenario/text-form/options.js';
 import { type Attributes, figureOf } from '../shell/markup.js';
 import { runAhead } from '../store/playback/run-ahead.js';
-import { checkStory } from '../store/queries/consistency-check.js';
+import { checkAnswers, checker } from '../store/queries/consistency-check.js';
 import { shownBranch } from '../store/sharing/shown-branch.js';
 import { onlyTextForm } from '../store/sources/file-text.js';
-import { openSource, type Source } from '../store/sources/source.js';
+import { confirmClaims, openSource, type Source } from '../store/sources/source.js';
 
 export { toDataUrl } from '../scenario/recorded/figure-file.js';
 
@@ -79,6 +80,7 @@ async function recordRun(
   try {
     if (!can(run, 'cluster')) throw recordedError('onlyRaftRecorded', {});
     if (figure.allow !== null) checkPlayable(run);
+    await confirmClaims(run, checker);
     const { step } = run.frame().header;
     const moments = runAhead(run, figure)?.moments ?? [];
     if (run.frame().header.headStep > maxSteps)
@@ -88,12 +90,10 @@ async function recordRun(
     const data: FigureData = { source: key, recording: { ...recording, step }, ...(withoutRule && { withoutRule }) };
     const display = displayOf(run);
     const showsQuorums = JSON.stringify([moments.map(({ highlight }) => highlight), display]).includes('quorums');
-    const check = viewsIn(figure.show).includes('history')
-      ? await checkStory(run, run.frame().header.headStep)
-      : undefined;
+    await checkAnswers(run, viewsIn(figure.show).includes('history'));
     return record(run, {
       moments,
-      check,
+      check: checkOf(run),
       allEvents: allEvents || showsQuorums,
       details: allEvents,
       display,

@@ -37,4 +37,7 @@ export function followSurface(store: Store, element: Element, kind: ReadonlySign
 /** The surface of the second run of a figure that compares two. */
 export const secondRunOf = (first: Surface): Surface => (first === SURFACES.lesson ? SURFACES.secondRun : first);
 
+/** The site marks its own pages with a private attribute. A lesson or the Sandbox can also be on an author's page. */
+export const isOnSite = (): boolean => document.documentElement.hasAttribute('data-raft-site');
+
 const pageOf = ({ origin, pathname }: Address): string => origin + pathname.replace(/index\.html$/, '');

@@ -17,12 +17,12 @@ test.each<[name: SurfaceName, other: SurfaceName, gains: Offer[], loses: Offer[]
   [
     'lesson',
     'post',
-    ['marksEvents', 'ring', 'logs', 'hasLegend', 'checksEachMoment', 'foldsSource', 'canAct'],
+    ['marksEvents', 'ring', 'logs', 'hasLegend', 'checksEachMoment', 'checksAnswers', 'foldsSource', 'canAct'],
     [...FOR_READERS, 'linksToSandbox', 'announcesGoTo', 'ring', 'logs', 'shrinksDrawings', 'diagramShowsStory'],
   ],
   ['secondRun', 'lesson', ['diagramShowsStory'], ['hasLegend', 'checksEachMoment', 'canAct']],
   ['challenge', 'lesson', [], ['thinsMessages']],
-  ['build', 'embedded', [], ['hasRoundRing', 'isSandbox', 'hasActionBar', 'hasTour']],
+  ['build', 'embedded', [], ['hasRoundRing', 'checksAnswers', 'isSandbox', 'hasActionBar', 'hasTour']],
   ['site', 'embedded', ['ownsPage', 'servesDebugEngine'], []],
 ])('how %s differs from %s', (name, other, gains, loses) => {
   expect({ gains: beyond(name, other), loses: beyond(other, name) }).toEqual({ gains, loses });

@@ -73,6 +73,8 @@ const OFFERS = {
   diagramShowsStory:   [X,      X,      X,        _,        X,        _,        _,      _,       _],
   /** The history downloads the consistency checkers, and runs them automatically. */
   checksEachMoment:    [_,      _,      _,        X,        _,        X,        _,      _,       _],
+  /** On the site's own pages, the consistency checker checks each answer that a client gets. */
+  checksAnswers:       [_,      _,      _,        X,        X,        X,        _,      X,       X],
   /** The Algorithm panel shows source code only on request. */
   foldsSource:         [_,      _,      _,        X,        X,        X,        _,      _,       _],
 

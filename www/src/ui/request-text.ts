@@ -31,14 +31,21 @@ export function requestText(operation: ClientFact['operation'], isLabel = false,
 }
 
 /** The outcome of a request. `read` is the text for the value that a read has returned. */
-export function outcomeText({ operation, stale, isAllowed }: ClientFact, read: string, t: CoreStrings): string {
+export function outcomeText({ operation, finding }: ClientFact, read: string, t: CoreStrings): string {
   if (operation.kind === 'refusedChange') return operation.answer;
   const { kind, outcome, matched } = operation;
   const words = t.cluster.answer;
   if (outcome === null) return '?';
-  if (outcome !== 'ok') return words[outcome];
-  if (kind === 'get') return stale ? (isAllowed ? t.figure.allowedStale : words.stale)(read) : read;
-  return matched === false ? words.mismatch : words.ok;
+  const success = kind === 'get' ? read : matched === false ? words.mismatch : words.ok;
+  return withFinding(outcome === 'ok' ? success : words[outcome], finding, t);
+}
+
+/** An answer, and why it is not linearizable. */
+export function withFinding(answer: string, finding: ClientFact['finding'], t: CoreStrings): string {
+  if (!finding) return answer;
+  return { stale: t.cluster.answer.stale, allowed: t.figure.allowedStale, noOrder: t.figure.noOrder }[finding.kind](
+    answer,
+  );
 }
 
 /** The value that a request has written or read. */

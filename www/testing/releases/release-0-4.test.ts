@@ -29,7 +29,7 @@ test('a recorded `history` has its verdict: the last read makes it not lineariza
   const file = readFileSync(new URL(`../../fixtures/${RELEASE}/baked-history/${path}`, import.meta.url));
   const run = RecordedRun.parse(String(gunzipSync(file)));
   const check = checkOf(run);
-  expect(check).toMatchObject({ orders: [[0, 1, 2]], brokenBy: 3 });
+  expect(check).toMatchObject({ orders: [[0, 1, 2]], breaks: [{ operation: 3, kind: 'stale' }] });
   run.seek((check?.linearizableUntil ?? 0) + 1);
   expect(run.history()[3]).toMatchObject({ kind: 'get', mode: 'local', outcome: 'ok' });
 });

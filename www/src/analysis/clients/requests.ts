@@ -4,7 +4,7 @@ import type { Run, RunState } from '../../engine/run.js';
 import { latestEvents } from '../events/latest-events.js';
 import type { OperationView } from '../index.js';
 import type { ClientFact } from '../ring-facts.js';
-import { stalenessOf } from './stale-reads.js';
+import { findingOf } from './history-check.js';
 
 /** Clients are looked for in this many of the latest operations. */
 const WINDOW = 64;
@@ -33,17 +33,17 @@ export function latestRequests(
     if (clients.has(operation.client) || !shown.includes(operation.client)) continue;
     const server = operation.server ?? serverAsked(run, operation);
     const serverCrashed = hasCrashedSinceAnswer(run, operation, server);
-    clients.set(operation.client, { operation, server, ...staleFact(operation, operations, run), serverCrashed });
+    clients.set(operation.client, { operation, server, finding: findingOf(operation, operations, run), serverCrashed });
   }
   return [...clients.values()];
 }
 
 /**
- * Whether the server has reached the term of a leader that was elected after its answer. It is `false` for a stale read, and in a run with
- * a violation.
+ * Whether the server has reached the term of a leader that was elected after its answer. It is `false` for an answer with a finding,
+ * and in a run with a violation.
  */
-export function isExpired(run: Run, { operation: { returnedMs }, server, stale }: ClientFact): boolean {
-  if (returnedMs === null || !server || stale) return false;
+export function isExpired(run: Run, { operation: { returnedMs }, server, finding }: ClientFact): boolean {
+  if (returnedMs === null || !server || finding) return false;
   const term = run.frame().servers[server - 1]?.term ?? 0;
   // A recording keeps the elections that were won, but not every change of term.
   return (
@@ -58,16 +58,6 @@ export function isExpired(run: Run, { operation: { returnedMs }, server, stale }
 function hasCrashedSinceAnswer(run: RunState, { returnedMs, outcome }: OperationView, server: number | null): boolean {
   if (returnedMs === null || !server || outcome === 'unknown') return false;
   return latestEvents(run, { server, kinds: ['crashed'] }).some(({ timeMs }) => timeMs >= returnedMs);
-}
-
-/** The part of a `ClientFact` that says whether its operation is a stale read. */
-export function staleFact(
-  read: OperationView,
-  operations: readonly OperationView[],
-  run: RunState,
-): Pick<ClientFact, 'stale' | 'isAllowed'> {
-  const staleness = stalenessOf(read, operations, run);
-  return { stale: staleness !== null, ...(staleness?.isAllowed && { isAllowed: true }) };
 }
 
 /** Where a request went that no server has accepted. */

@@ -1,14 +1,13 @@
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { openCluster } from '../../../testing/open-cluster.js';
-import { Cluster } from '../../engine.js';
+import type { RunState } from '../../engine/run.js';
+import type { Cluster } from '../../engine.js';
 import { record } from '../../scenario/recorded/record.js';
 import { RecordedRun } from '../../scenario/recorded/recorded-run.js';
 import { Workshop } from '../../workshop.js';
 import type { OperationView } from '../index.js';
-import { stalenessOf, staleReads } from './stale-reads.js';
-
-const idle = await Cluster.create({ servers: 1 });
-afterAll(() => idle.dispose());
+import { staleReads } from './history-check.js';
+import { NEIGHBOURS, stalenessOf } from './stale-reads.js';
 
 type Row = [kind: OperationView['kind'], value: string | null, calledMs: number, returnedMs: number | null];
 
@@ -27,7 +26,9 @@ function stale(...rows: Row[]): boolean {
       ...rest,
     };
   });
-  return stalenessOf(operations.at(-1) as OperationView, operations, idle) !== null;
+  const header = { branch: 0, clients: operations.length };
+  const run = { experiment: {}, frame: () => ({ header }), history: () => operations } as unknown as RunState;
+  return stalenessOf(operations.at(-1) as OperationView, operations.slice(-NEIGHBOURS), run) !== undefined;
 }
 
 test('a read is stale if its value was replaced before it was called', () => {
@@ -43,6 +44,13 @@ test('a read is not stale if some order of the writes explains it', () => {
   expect(stale(['put', 'old', 0, null], ['put', 'new', 20, 30], ['get', 'old', 40, 50])).toBe(false);
   expect(stale(['put', '1', 0, 10], ['put', '2', 20, 30], ['put', '1', 32, 35], ['get', '1', 40, 50])).toBe(false);
   expect(stale(['append', 'a', 0, 10], ['append', 'b', 20, 30], ['get', 'ab', 40, 50])).toBe(false);
+});
+
+test('a read is not stale if a write from long before can still explain it', () => {
+  const others = Array.from({ length: 2 * NEIGHBOURS }, (): Row => ['get', null, 1, 2]);
+  const rest: Row[] = [...others, ['put', 'old', 5, 10], ['put', 'new', 20, 30], ['get', 'old', 40, 50]];
+  expect(stale(...rest)).toBe(true);
+  expect(stale(['put', 'old', 0, null], ...rest)).toBe(false);
 });
 
 const CUT_OFF = 'servers 3\nelect S1\nwrite x = 1 as A\nisolate S3';
@@ -82,7 +90,7 @@ test.each([
   for (const run of [cluster, recorded]) expect(staleReads(run.history(), run)).toEqual(isStale ? [read] : []);
 });
 
-test('a stale session read is allowed, unless its client has seen the write', async () => {
+test('a stale session read is allowed, unless its server may lack what the client has seen', async () => {
   using cluster = await cutOff();
   cluster.act({ type: 'clientWrite', client: 'A', key: 'x', value: '2', server: 1 });
   cluster.advance(100);
@@ -92,6 +100,6 @@ test('a stale session read is allowed, unless its client has seen the write', as
   ask(cluster, 'B', 'local');
   const operations = cluster.history();
   expect(operations.slice(2).map((read) => stalenessOf(read, operations, cluster))).toEqual(
-    [true, false, false].map((isAllowed) => ({ missed: operations[1], isAllowed })),
+    ['allowed', 'stale', 'stale'].map((kind) => ({ kind, missed: 1 })),
   );
 });

@@ -2,7 +2,7 @@
 
 import { secondRunLook } from '../../figure/layout/figure-look.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
-import { secondRunOf } from '../../shell/choose-surface.js';
+import { isOnSite, secondRunOf } from '../../shell/choose-surface.js';
 import { Comparison } from '../../shell/comparison.js';
 import type { LoadedCode } from '../../shell/panel-layout.js';
 import { PanelViews } from '../../shell/panel-views.js';
@@ -35,6 +35,7 @@ export function mountComparedRun(figure: FigureOptions, first: FirstRun): Compar
       // The second run has no resting position of its own, because it follows the first run.
       figure: () => ({ ...(currentFigure() ?? figure), rest: null, autoplay: false }),
       surface: () => secondRunOf(store.surface),
+      isOnSite,
     },
     notify: (type) =>
       type === 'error' && queueMicrotask(() => other.state.fatal && store.loader.fail(other.state.fatal.error)),

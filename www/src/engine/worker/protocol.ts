@@ -4,6 +4,7 @@ import type {
   CounterexampleView,
   Diagnosis,
   ExplorerProgress,
+  HistoryCheck,
   HistoryReport,
   Level,
   LogsAnalysis,
@@ -24,6 +25,7 @@ export interface Tasks {
   check: { args: HistoryInput & Depth; progress: CheckProgress; result: HistoryReport };
   readHistory: { args: HistoryInput; progress: never; result: ParsedHistory };
   checkRun: { args: { recording: string | Blob } & Depth; progress: CheckProgress; result: HistoryReport };
+  checkAnswers: { args: { recording: string | Blob }; progress: never; result: HistoryCheck };
   export: { args: { recording: string | Blob; format: string }; progress: never; result: Blob };
   replay: { args: { trace: string | Blob }; progress: never; result: ReplayReport };
   play: { args: { scenario: string; maxSteps: number }; progress: PlayProgress; result: PlayedScenario };

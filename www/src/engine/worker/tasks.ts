@@ -46,6 +46,10 @@ const TASKS: { [T in TaskName]: (glue: Glue, args: Tasks[T]['args'], hasTime: Cl
     return yield* checkLevels(glue.HistoryChecker.ofRecording(yield* textOf(recording, 'recording'), level, budget));
   },
 
+  *checkAnswers(glue, { recording }) {
+    return glue.checkAnswers(yield* textOf(recording, 'recording'));
+  },
+
   *export(glue, { recording, format }) {
     return new Blob([glue.exportRecording(yield* textOf(recording, 'recording'), format)], { type: 'text/plain' });
   },

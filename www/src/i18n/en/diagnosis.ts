@@ -38,7 +38,7 @@ export const diagnosis = {
     I4: ['A new leader lacks a committed entry'],
     I5: ['Servers applied different commands'],
     I28: ['An acknowledged write was lost'],
-    I29: ['Stale read'],
+    I29: ['A read was answered from an old state'],
     I30: ['A command was applied twice or out of order'],
     L1: ['No working leader', 'The reachable majority did not agree on one leader within ten election timeouts.'],
     L2: [

@@ -1,6 +1,7 @@
 // The sentences about a move. They are for newcomers, so they never say no-op, seldom commit, and never term.
 // "Confirmed" always means that the client was told.
 
+import type { Finding } from '../../analysis/clients/history-check.js';
 import type { Call, LostElectionCause, Reply, StepDown } from '../../analysis/milestones/index.js';
 import type { Tally } from '../../analysis/reach/connectivity.js';
 import type { UserMove } from '../../moves/user-move.js';
@@ -247,7 +248,7 @@ export const en = {
     diverged: 'A guarantee is broken: servers have committed different entries at the same place in the log.',
     twoWinners: 'A guarantee is broken: two servers have won the same election.',
     leaderLacks: 'A guarantee is broken: a leader lacks a committed entry.',
-    staleRead: 'A guarantee is broken: a read has returned an outdated value.',
+    staleRead: 'A guarantee is broken: a server has answered a read from an old state.',
     noMajority: 'A guarantee is broken: an entry was committed without a majority.',
     noCopyLeft: 'A guarantee is broken: the last copy of a committed write is erased.',
     lyingDisk: 'A guarantee is broken: disks reported data as saved that they had not saved.',
@@ -262,15 +263,18 @@ export const en = {
   },
   answeredWithoutLease: (server: string, hasLeases: boolean) =>
     `${hasLeases ? `${server} held no lease, so it` : `This cluster has no leases, so ${server}`} first ran a round of heartbeats.`,
-  staleAnswer: (server: string) => `${server}’s answer is stale: a newer write was already confirmed.`,
-  allowedStale: (server: string) =>
-    `${server}’s answer is stale. A session read allows that, because this client had not seen the newer write.`,
+  finding: {
+    stale: (server: string) => `${server}’s answer is stale: a newer write was already confirmed.`,
+    allowed: (server: string) =>
+      `${server}’s answer is stale. A session read allows that, because this client had not seen the newer write.`,
+    noOrder: (server: string) => `No order of the operations explains both ${server}’s answer and the earlier answers.`,
+  },
   notAnsweredYet: (server: string) => `${server} has not answered yet.`,
   isBehindClient: (server: string) => `${server} must first apply the entries that this client has already seen.`,
   wasBehindClient: (server: string) => `${server} had not applied all the entries that this client had already seen.`,
   confirms: (server: string, entry: string) => `${server} confirmed ${entry}.`,
-  answers: (server: string, value: string, isStale: boolean) =>
-    `${server} answered ${value}${isStale ? ', which is stale' : ''}.`,
+  answers: (server: string, value: string, kind: Finding['kind'] | undefined) =>
+    `${server} answered ${value}${kind === 'noOrder' ? ', which fits no order' : kind ? ', which is stale' : ''}.`,
   refuses: (server: string, request: string) => `${server} refused ${request}.`,
   givesNoAnswer: (server: string, request: string, lacksMajority: boolean) =>
     lacksMajority
@@ -458,7 +462,7 @@ export const zh: typeof en = {
     diverged: '安全性被破坏了：不同节点在日志的同一位置提交了不同的条目。',
     twoWinners: '安全性被破坏了：同一次选举产生了两个 Leader。',
     leaderLacks: '安全性被破坏了：Leader 缺少已提交的条目。',
-    staleRead: '安全性被破坏了：一次读取返回了旧值。',
+    staleRead: '安全性被破坏了：有节点用旧状态响应了读请求。',
     noMajority: '安全性被破坏了：有条目没达到多数派就被提交。',
     noCopyLeft: '安全性被破坏了：已提交的写入连最后一个副本也被清除了。',
     lyingDisk: '安全性被破坏了：磁盘谎报数据已经持久化。',
@@ -473,13 +477,17 @@ export const zh: typeof en = {
   },
   answeredWithoutLease: (server, hasLeases) =>
     z`${hasLeases ? '当时没有有效的租约' : '这个集群没有启用租约'}，所以 ${server} 先发了一轮心跳。`,
-  staleAnswer: (server) => z`这是过期读：更新的写入早已确认，${server} 却返回了旧值。`,
-  allowedStale: (server) => z`${server} 返回了旧值。这个客户端还没见过更新的写入，所以会话读允许这样的结果。`,
+  finding: {
+    stale: (server) => z`这是过期读：更新的写入早已确认，${server} 却返回了旧值。`,
+    allowed: (server) => z`${server} 返回了旧值。这个客户端还没见过更新的写入，所以会话读允许这样的结果。`,
+    noOrder: (server) => z`没有任何操作顺序能同时解释 ${server} 的响应和此前的响应。`,
+  },
   notAnsweredYet: (server) => z`${server} 尚未响应。`,
   isBehindClient: (server) => z`${server} 要先应用完这个客户端已经见过的条目，才能响应。`,
   wasBehindClient: (server) => z`${server} 当时还没应用完这个客户端已经见过的条目。`,
   confirms: (server, entry) => z`${server} 确认了 ${entry}。`,
-  answers: (server, value, isStale) => z`${server} 返回 ${value}${isStale ? '，这是过期读' : ''}。`,
+  answers: (server, value, kind) =>
+    z`${server} 返回 ${value}${kind === 'noOrder' ? '，这个结果无法线性化' : kind ? '，这是过期读' : ''}。`,
   refuses: (server, request) => z`${server} 拒绝了请求（${request}）。`,
   givesNoAnswer: (server, request, lacksMajority) =>
     z`${server} ${lacksMajority ? '凑不齐多数派，' : ''}没有响应（${request}）。`,

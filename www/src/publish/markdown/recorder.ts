@@ -7,7 +7,8 @@ import { withLineEndAdvice } from '../../scenario/text-form/advice/line-ends.js'
 import { optionsIn } from '../../scenario/text-form/options.js';
 import { withoutButtons } from '../../scenario/text-form/parser/buttons.js';
 import { checkLength, parse } from '../../scenario/text-form/parser/parse.js';
-import { isTextFormInPlace, openSource, refuseLargeJson } from '../../store/sources/source.js';
+import { checker } from '../../store/queries/consistency-check.js';
+import { confirmClaims, isTextFormInPlace, openSource, refuseLargeJson } from '../../store/sources/source.js';
 import { type RecordFigureOptions, recordFigure, toDataUrl } from '../record-figure.js';
 import type { Attributes } from './markup.js';
 import { checkOptions, inOptionLine } from './options.js';
@@ -50,6 +51,7 @@ export function compile(text: string): Promise<object> {
     const run = await openSource({ script: isTextForm ? withoutButtons(text).text : text });
     const scenario = run.experiment;
     run.dispose();
+    await confirmClaims(run, checker);
     return scenario;
   });
 }

@@ -1,6 +1,6 @@
 import { mainViolation } from '../../analysis/cluster/invariants.js';
 import { rulesEverOff } from '../../analysis/cluster/modified.js';
-import { causeText } from '../../i18n/violation-cause.js';
+import { causeText, violationBadge } from '../../i18n/violation-cause.js';
 import type { FigureOptions } from '../../scenario/presentation/figure.js';
 import type { PosterMoment } from './view.js';
 
@@ -15,8 +15,7 @@ export function statusOf({ run, t }: PosterMoment, { compare }: FigureOptions): 
   const rule = compare && run.rules().find(({ name }) => name === about);
   const rulesOff = rulesEverOff(run).length;
   const violation = mainViolation(run.violations(), breaks);
-  const violated =
-    violation && t.figure.violated(t.invariantName(violation.invariant, violation.name), violation.invariant);
+  const violated = violation && violationBadge(violation, run, t);
   const badges: Badge[] = [];
   if (rule) badges.push({ name: 'rule', text: t.figure.withRule(rule.on, t.ruleName(rule.name)) });
   else if (rulesOff > 0) badges.push({ name: 'modified', text: t.modified(rulesOff) });

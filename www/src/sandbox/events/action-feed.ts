@@ -1,5 +1,6 @@
 // The user's actions on the current branch, each with its outcome in the narrator's words. Only the recording is needed.
 
+import { checkOf } from '../../analysis/clients/history-check.js';
 import { milestonesAround } from '../../analysis/milestones/index.js';
 import type { Cluster } from '../../engine.js';
 import type { Strings } from '../../i18n/index.js';
@@ -16,8 +17,8 @@ type Text = Pick<Narration, 'move' | 'result' | 'isProblem'>;
 
 export interface ActionRow {
   move: PostMove;
-  /** The text for a run that ends at `step`. It is final once later steps can no longer change it. */
-  told?: Text & { step: number; isFinal: boolean };
+  /** The text for a run that ends at `step`. It is final once later steps can no longer change it, though a new `check` can. */
+  told?: Text & { step: number; isFinal: boolean; check: unknown };
 }
 
 export class ActionFeed {
@@ -52,7 +53,8 @@ export class ActionFeed {
   /** Brings the text of a row up to date. This replays a part of the run, so call it only for rows in view. */
   tell(row: ActionRow, t: Strings): void {
     const { headStep } = this.run.frame().header;
-    if (row.told?.isFinal || row.told?.step === headStep) return;
+    const check = checkOf(this.run);
+    if (row.told?.check === check && (row.told?.isFinal || row.told?.step === headStep)) return;
     const { run } = this;
     const { move } = row;
     const later = this.#rows.slice(0, this.#rows.indexOf(row)).map((one) => one.move);
@@ -64,7 +66,7 @@ export class ActionFeed {
     const isFinal = (answers.includes(undefined) ? limit : end) < headStep;
     const step = Math.min(end, headStep);
     const overlapping = later.filter((one) => one.step < step);
-    row.told = { ...textOf(run, step, move, overlapping, t), step: headStep, isFinal };
+    row.told = { ...textOf(run, step, move, overlapping, t), step: headStep, isFinal, check };
   }
 }
 

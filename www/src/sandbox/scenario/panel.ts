@@ -1,6 +1,7 @@
 import { mainViolation } from '../../analysis/cluster/invariants.js';
 import { MEMBER } from '../../engine/frame.js';
 import type { Strings } from '../../i18n/index.js';
+import { violationBadge } from '../../i18n/violation-cause.js';
 import { lessonFor } from '../../store/sources/lessons.js';
 import type { PanelContext, RunPanel } from '../../ui/panel.js';
 import { ScenarioView } from './scenario.js';
@@ -17,7 +18,7 @@ export function mount(context: PanelContext<Strings>): RunPanel {
       const main = mainViolation(violations, scenario.breaks);
       const joining = context.store.goal?.voters.filter(hasNoVote) ?? [];
       view.update({
-        violation: main ? t.figure.violated(t.invariantName(main.invariant, main.name), main.invariant) : '',
+        violation: main ? violationBadge(main, run, t) : '',
         joining: joining.length > 0 ? t.toolbar.adding(joining) : '',
         lesson: lessonFor(run),
         expectations: run.expectations(),

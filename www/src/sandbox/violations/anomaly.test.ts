@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import type { OperationView } from '../../analysis/index.js';
+import { anomalyOf } from '../../analysis/clients/anomaly.js';
+import { rememberCheck } from '../../analysis/clients/history-check.js';
 import { INVARIANTS } from '../../engine/catalog/names.js';
 import { Cluster } from '../../engine.js';
 import { violations } from '../../i18n/en/features/violations.js';
-import { anomalyOf } from './anomaly.js';
 
 async function run(name: string, invariant: string) {
   const scenario = readFileSync(new URL(`../../../../scenarios/${name}.json`, import.meta.url), 'utf8');
@@ -21,14 +21,14 @@ async function run(name: string, invariant: string) {
 
 test('a stale read names the client and both values, but only if the values prove it', async () => {
   const { violation, history, cluster } = await run('stale-read', 'I29');
-  const anomaly = anomalyOf(violation, () => history, cluster);
+  const anomaly = anomalyOf(violation, cluster);
   expect(anomaly && violations.anomaly(anomaly)).toBe(
     'Stale read: client a got "old" after the write of "new" had completed.',
   );
 
-  const old = history.find(({ kind, value }) => kind === 'put' && value === 'old') as OperationView;
-  const concurrent = { ...old, outcome: null, returnedMs: null };
-  expect(anomalyOf(violation, () => [...history, concurrent], cluster)).toEqual({
+  const acceptedReads = history.map(({ id }) => id);
+  rememberCheck(cluster, 0, { linearizableUntil: 0, orders: [], acceptedReads, breaks: [] });
+  expect(anomalyOf(violation, cluster)).toEqual({
     kind: 'staleState',
     client: 'a',
     key: 'x',
@@ -38,7 +38,7 @@ test('a stale read names the client and both values, but only if the values prov
 
 test('a command that is executed twice names its client', async () => {
   const { violation, history, cluster } = await run('executed-twice', 'I30');
-  expect(anomalyOf(violation, () => history, cluster)).toMatchObject({
+  expect(anomalyOf(violation, cluster)).toMatchObject({
     kind: 'executedTwice',
     client: history[0]?.client,
   });

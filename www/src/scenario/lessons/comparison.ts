@@ -1,6 +1,6 @@
 // The line of facts under each side of a lesson's comparison. A lesson names what to measure, and the run supplies the values.
 
-import { stalenessOf } from '../../analysis/clients/stale-reads.js';
+import { findingOf, isStale } from '../../analysis/clients/history-check.js';
 import type { LogEntryView, OperationView } from '../../analysis/index.js';
 import { logHas } from '../../analysis/logs/log-has.js';
 import { BaselineRun } from '../../engine/baseline-run.js';
@@ -14,9 +14,7 @@ type Measure = (run: Cluster, fact: Fact, t: ComparisonWords) => string;
 const MEASURES: Record<Fact['of'], Measure> = {
   operation(run, fact, t) {
     const operation = operationOf(run, fact);
-    return operation.kind === 'get'
-      ? t.read(operation, isStale(operation, operationsOf(run), run))
-      : t.write(operation);
+    return operation.kind === 'get' ? t.read(operation, isStaleRead(operation, run)) : t.write(operation);
   },
   ownWrite(run, fact, t) {
     const read = operationOf(run, fact);
@@ -26,8 +24,10 @@ const MEASURES: Record<Fact['of'], Measure> = {
         id < read.id && client === read.client && kind === 'put' && key === read.key && outcome === 'ok',
     );
     if (read.kind !== 'get' || !write) throw new Error(`the operation is no read after a write of ${read.client}`);
-    const untilWrite = operations.filter(({ id }) => id <= write.id);
-    return t.ownWrite(write, read, isStale(read, untilWrite, run));
+    const hasSeenWrite = operations.some(
+      ({ id, kind, key, value }) => id >= write.id && kind === 'put' && key === read.key && value === read.value,
+    );
+    return t.ownWrite(write, read, isStaleRead(read, run) && !hasSeenWrite);
   },
   completed: (run, _, t) => t.completed(operationsOf(run).filter(({ outcome }) => outcome === 'ok').length),
   leaders(run, _, t) {
@@ -106,8 +106,8 @@ const wasCommitted = (run: Cluster, entry: LogEntryView): boolean =>
 
 const running = (run: Cluster) => run.view().servers.filter(({ status }) => status !== 'crashed');
 
-const isStale = (read: OperationView, operations: OperationView[], run: Cluster | ContrastCluster): boolean =>
-  stalenessOf(read, operations, 'frame' in run ? run : new BaselineRun(run)) !== null;
+const isStaleRead = (read: OperationView, run: Cluster | ContrastCluster): boolean =>
+  isStale(findingOf(read, operationsOf(run), 'frame' in run ? run : new BaselineRun(run)));
 
 const operationsOf = (run: Cluster | ContrastCluster): OperationView[] => run.history();
 

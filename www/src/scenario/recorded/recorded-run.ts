@@ -1,4 +1,4 @@
-import { type HistoryCheck, rememberCheck } from '../../analysis/clients/history-check.js';
+import { rememberCheck } from '../../analysis/clients/history-check.js';
 import type { BranchView, Marker } from '../../analysis/index.js';
 import * as is from '../../engine/arguments.js';
 import { encodeLink } from '../../engine/formats/link.js';
@@ -11,6 +11,7 @@ import { checking, FORMAT, MAX_ITEMS, MAX_LENGTH, MAX_STEPS, momentShape, tooLar
 import { recordedError } from './reasons.js';
 import { RecordedState, toMicroseconds } from './recorded-state.js';
 import { Steps } from './steps.js';
+import { readCheck, type StoredCheck, storedCheck } from './stored-check.js';
 
 const checkFile = is.object(
   {
@@ -22,16 +23,7 @@ const checkFile = is.object(
     moments: is.list(is.plain, 10_000),
     display: is.plain,
     figure: is.object({ source: is.longText(64), recording: is.plain, withoutRule: is.plain }, 'source', 'recording'),
-    check: is.object(
-      {
-        linearizableUntil: is.count(),
-        orders: is.list(is.list(is.count(), MAX_ITEMS), MAX_ITEMS),
-        brokenBy: is.count(),
-        isAllowed: is.boolean,
-      },
-      'linearizableUntil',
-      'orders',
-    ),
+    check: storedCheck,
     steps: is.list(is.plain, MAX_ITEMS + 1),
   },
   'format',
@@ -49,7 +41,7 @@ export class RecordedRun extends RecordedState implements Run {
   readonly figure: FigureData | undefined;
   readonly #listeners = new Set<() => void>();
 
-  private constructor(steps: Steps, endTimeMs: number, moments: Moment[], figure?: FigureData, check?: HistoryCheck) {
+  private constructor(steps: Steps, endTimeMs: number, moments: Moment[], figure?: FigureData, check?: StoredCheck) {
     super(steps, endTimeMs);
     this.figure = figure;
     this.moments = moments;
@@ -57,7 +49,7 @@ export class RecordedRun extends RecordedState implements Run {
     if (steps.hasAllEvents) abilities.add('events');
     if (check || steps.stateAt(this.#headStep).operations.length > 0) abilities.add('history');
     this.abilities = abilities;
-    if (check) rememberCheck(this, check);
+    if (check) rememberCheck(this, 0, readCheck(check, this.at(this.#headStep)));
   }
 
   /**
@@ -78,7 +70,7 @@ export class RecordedRun extends RecordedState implements Run {
         endMs,
         readMoments(moments, steps, endMs),
         file.figure as FigureData,
-        file.check as HistoryCheck,
+        file.check,
       );
       return withDisplay(run, readDisplay(file.display));
     });

@@ -1,6 +1,5 @@
 import '../../engine/wording/catalog.js';
-import type { HistoryCheck } from '../../analysis/clients/history-check.js';
-import type { Scenario } from '../../analysis/index.js';
+import type { HistoryCheck, Scenario } from '../../analysis/index.js';
 import type { Display } from '../presentation/display.js';
 import { highlightText } from '../presentation/highlight-text.js';
 import type { Moment } from '../presentation/story.js';

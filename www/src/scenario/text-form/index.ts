@@ -7,7 +7,7 @@ import { type Compiled, Compiler } from './compiler/compile.js';
 import { withRemedies } from './compiler/remedies.js';
 import { outline } from './outline.js';
 import { ruleWord } from './parser/line.js';
-import type { Script, Statement } from './script.js';
+import type { Claim, Script, Statement } from './script.js';
 
 export { refuseJoinedComment } from './advice/line-ends.js';
 export { parse, refuseAdditions } from './parser/parse.js';
@@ -17,9 +17,9 @@ export async function compileText(script: Script): Promise<Compiled> {
   const compiled = await compileSide(script);
   const side = comparedSide(script);
   // What a text claims must hold on both sides of a comparison, whichever is shown.
-  if (side && script.statements.some(isClaim))
-    await compileSide({ ...script, settings: { ...script.settings, rule: side.isOn ? 'off' : 'on' } });
-  return compiled;
+  if (!side || !script.statements.some(isClaim)) return compiled;
+  const other = await compileSide({ ...script, settings: { ...script.settings, rule: side.isOn ? 'off' : 'on' } });
+  return { ...compiled, claims: [...compiled.claims, ...other.claims] };
 }
 
 const isClaim = ({ type }: Statement): boolean => type === 'expect' || type === 'try';
@@ -42,14 +42,23 @@ function withSide(error: RaftError, script: Script): RaftError {
 }
 
 async function compileSide(script: Script): Promise<Compiled> {
-  const { names } = script.settings;
+  const inTermsOfText = (error: RaftError) => withNames(withSide(error, script), script);
   try {
-    return await new Compiler(script).run();
-  } catch (thrown) {
-    const error = thrown instanceof RaftError ? withSide(await withRemedies(thrown, script), script) : thrown;
-    if (!names || !(error instanceof RaftError)) throw error;
-    const details = { ...Object(error.details), names };
-    details.word &&= withServerNames(details.word, names);
-    throw new RaftError(error.code, withServerNames(error.message, names), details, error);
+    const compiled = await new Compiler(script).run();
+    const claims = compiled.claims.map(
+      (claim): Claim =>
+        (checker) =>
+          claim(checker).then((error) => error && inTermsOfText(error)),
+    );
+    return { ...compiled, claims };
+  } catch (error) {
+    throw error instanceof RaftError ? inTermsOfText(await withRemedies(error, script)) : error;
   }
+}
+
+function withNames(error: RaftError, { settings: { names } }: Script): RaftError {
+  if (!names) return error;
+  const details = { ...Object(error.details), names };
+  details.word &&= withServerNames(details.word, names);
+  return new RaftError(error.code, withServerNames(error.message, names), details, error);
 }

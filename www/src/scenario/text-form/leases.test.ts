@@ -25,7 +25,7 @@ async function played(text: string): Promise<Cluster> {
 }
 
 const staleLeaseReads = (run: Cluster) =>
-  run.history().filter((read, _, all) => read.mode === 'lease' && stalenessOf(read, all, run) !== null);
+  run.history().filter((read, _, all) => read.mode === 'lease' && stalenessOf(read, all, run));
 
 test.for(['leases', IN_JSON].flatMap((setting) => ['elect S2', 'timeout S2'].map((line) => [setting, line])))(
   'with %s, %s waits until the lease is over, unless vote-stickiness is off',

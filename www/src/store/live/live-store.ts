@@ -8,6 +8,7 @@ import { type Strings, withAllWords } from '../../i18n/index.js';
 import type { AuthorMark } from '../author-marks.js';
 import { Breakpoints } from '../breakpoints/breakpoints.js';
 import { COMMANDS } from '../commands/handlers.js';
+import { followAnswers } from '../queries/consistency-check.js';
 import { withoutIgnoredCandidates } from '../queries/ignored-candidates.js';
 import { memberTermStarts } from '../queries/member-terms.js';
 import { BranchBook } from '../runs/branches.js';
@@ -52,6 +53,14 @@ export class LiveStore {
     this.#automatic = can(run, 'cluster') ? new AutomaticRequests() : null;
     this.#stopFollowingActions?.();
     this.#stopFollowingActions = can(run, 'cluster') ? this.#followActions(run) : undefined;
+  }
+
+  /** On the site, has the checker check the answers that are new. Call it after each change of the run. */
+  checkNewAnswers(): void {
+    const store = this.#store;
+    const { run, surface, host } = store;
+    if (!surface.checksAnswers || !host.markup.isOnSite?.() || !can(run, 'act')) return;
+    followAnswers(run, false, () => store.run === run && store.changed());
   }
 
   /** Also stops listening to the cluster, which may be the page's and outlive the element. */

@@ -1,12 +1,11 @@
-// Runs consistency checks of a history in the worker: on request, at each pause of a lesson, or once for a whole story.
+// Runs consistency checks of a history in the worker: on request, or at each pause of a lesson.
 
-import { rememberCheck } from '../../analysis/clients/history-check.js';
-import type { HistoryReport } from '../../analysis/index.js';
+import type { HistoryReport, OperationView } from '../../analysis/index.js';
 import type { RunWith } from '../../engine/run.js';
 import { failureOf } from '../../store/failure.js';
-import { checkRecording, checkStory } from '../../store/queries/consistency-check.js';
+import { checkRecording } from '../../store/queries/consistency-check.js';
 import type { CheckProgress, Hooks } from '../../workshop.js';
-import type { CheckState } from './state.js';
+import type { CheckedHistory, CheckState } from './state.js';
 
 /** A consistency check that runs in the worker, and its latest result. */
 export class Check {
@@ -20,8 +19,8 @@ export class Check {
     this.#onChange = onChange;
   }
 
-  /** Replaces the running check, if any. `untilMs` is the end of the history that is checked. */
-  start(untilMs: number, run: (hooks: Hooks<CheckProgress>) => Promise<HistoryReport>): void {
+  /** Replaces the running check, if any. */
+  start(run: (hooks: Hooks<CheckProgress>) => Promise<HistoryReport>, of?: CheckedHistory): void {
     this.cancel();
     this.#previous = this.state.status === 'checked' ? this.state : { status: 'none' };
     this.#abort = new AbortController();
@@ -29,7 +28,7 @@ export class Check {
     const show = (state: CheckState) => signal.aborted || this.#set(state);
     show({ status: 'checking', decided: 0 });
     run({ signal, onProgress: ({ decided }) => show({ status: 'checking', decided }) }).then(
-      (report) => show({ status: 'checked', report, untilMs }),
+      (report) => show({ status: 'checked', report, of }),
       (error: unknown) => show({ status: 'failed', failure: failureOf(error) }),
     );
   }
@@ -38,6 +37,15 @@ export class Check {
     if (this.state.status !== 'checking') return;
     this.#abort?.abort();
     this.#set(this.#previous);
+  }
+
+  /** Drops the verdicts that are not about these operations. Only a violation of linearizability is true of every longer history. */
+  keepIfAbout(operations: readonly OperationView[]): void {
+    const { state } = this;
+    if (state.status !== 'checked' || state.outdated || state.of?.operations === operations) return;
+    const [strongest] = state.report.levels;
+    const levels = strongest?.verdict === 'violated' ? [strongest] : [];
+    this.state = { ...state, report: { ...state.report, levels }, outdated: strongest?.verdict ?? 'exhausted' };
   }
 
   /** Cancels, and discards the result. */
@@ -78,49 +86,12 @@ export class MomentCheck {
       this.#key = key;
       this.#run = run;
       this.#check.clear();
-      if (key) this.#check.start(0, (hooks) => checkRecording(run.pack(), hooks));
+      if (key) this.#check.start((hooks) => checkRecording(run.pack(), hooks));
     }
     return this.#check.state;
   }
 
   dispose(): void {
     this.#check.cancel();
-  }
-}
-
-/** Checks a lesson's whole story once, for its dots. Outside the story, it checks again whenever the run pauses further on. */
-export class StoryCheck {
-  readonly #onChange: () => void;
-  #checked: { run: object; branch: number; step: number; abort: AbortController } | null = null;
-
-  constructor(onChange: () => void) {
-    this.#onChange = onChange;
-  }
-
-  /** `isGrowing`: the run is taking new steps, so a check would be outdated at once. */
-  follow(run: RunWith<'act'>, step: number, isGrowing: boolean): void {
-    const { branch } = run.frame().header;
-    const before = this.#checked;
-    const isSameRun = before?.run === run && before.branch === branch;
-    if (isSameRun && (isGrowing || step <= before.step)) return;
-    this.dispose();
-    if (isGrowing) return;
-    this.#checked = { run, branch, step, abort: new AbortController() };
-    const { signal } = this.#checked.abort;
-    const { clients } = run.at(step).frame().header;
-    if (clients === 0 || clients > MAX_OPERATIONS) return;
-    checkStory(run, step, { signal })
-      .then((result) => {
-        if (signal.aborted) return;
-        rememberCheck(run, result);
-        this.#onChange();
-      })
-      // A failed check is ignored, because the drawing is complete without dots.
-      .catch(() => {});
-  }
-
-  dispose(): void {
-    this.#checked?.abort.abort();
-    this.#checked = null;
   }
 }

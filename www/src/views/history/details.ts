@@ -1,6 +1,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
+import { type Finding, isViolation } from '../../analysis/clients/history-check.js';
 import { type Marker, type OperationView, payloadOf } from '../../analysis/index.js';
 import type { PanelStrings } from '../../i18n/index.js';
+import { withFinding } from '../../ui/request-text.js';
 import type { ImportedHistory } from './imported.js';
 import { inFull, outcomeOf } from './labels.js';
 import { type Lane, openAt } from './lanes.js';
@@ -13,6 +15,7 @@ export interface DetailsProps {
   op: OperationView | undefined;
   /** Its linearization point, if a check has found one. */
   point: Point | undefined;
+  finding: Finding | undefined;
   isUnplaced: boolean;
   /** The moment under the pointer. */
   cursorMs: number | null;
@@ -31,15 +34,15 @@ interface Handlers {
 /** An operation in words, and the cluster at the moment that is pointed at. */
 export function details(props: DetailsProps, t: PanelStrings, { seekTime, explain }: Handlers): TemplateResult {
   const words = t.history;
-  const { op, point, isUnplaced, cursorMs, imported } = props;
+  const { op, point, finding, isUnplaced, cursorMs, imported } = props;
   if (!op)
     return html`<div class="op-details quiet">
       ${imported ? words.file.hint : cursorMs === null ? words.hint : html`<p>${moment(cursorMs, props, t)}</p>${values(props.recalled, null, t)}`}
     </div>`;
   const outcome = outcomeOf(op);
   const { calledMs, returnedMs } = op;
-  const heading = html`<p><b>${op.client}</b> <code>${inFull(op, t)}</code> <span class="outcome ${outcome}">${words.outcome[outcome]}</span></p>`;
-  const order = [isUnplaced ? words.unplaced : '', point ? words.point(point.number, point.key) : ''];
+  const heading = html`<p><b>${op.client}</b> <code>${inFull(op, t)}</code> <span class="outcome ${finding ? (isViolation(finding) ? 'wrong' : 'allowed') : outcome}">${withFinding(words.outcome[outcome], finding, t)}</span></p>`;
+  const order = [isUnplaced && !finding ? words.unplaced : '', point ? words.point(point.number, point.key) : ''];
   const line = (facts: string[]) => html`<p class="quiet">${facts.filter((fact) => fact !== '').join(' · ')}</p>`;
   const location = imported?.locations[op.id];
   if (location)

@@ -74,7 +74,7 @@ export function operationOf(view: OperationView, cluster?: ClusterReader): Opera
   // No event tells whether a lease or ReadIndex served a read.
   const service = mode === 'local' || mode === 'session' ? mode : null;
   Object.assign(attempts.at(-1) as Attempt, { server, outcome, service, term: leadership?.term ?? null });
-  return { view, from, to, attempts, stale: null };
+  return { view, from, to, attempts };
 }
 
 function isSame(known: OperationView | undefined, { outcome, returnedMs, server }: OperationView): boolean {

@@ -1,6 +1,7 @@
 import { scaleLinear } from 'd3-scale';
 import { html, nothing, render, svg, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
+import { isViolation } from '../../analysis/clients/history-check.js';
 import type { HistoryReport, Level, OperationView } from '../../analysis/index.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import { preventFling } from '../../ui/fling.js';
@@ -8,6 +9,7 @@ import { figureButtons } from '../../ui/graphics/buttons.js';
 import { markView } from '../../ui/graphics/mark-view.js';
 import { type Measure, measureIn } from '../../ui/graphics/measure.js';
 import { measure } from '../../ui/graphics/text.js';
+import { withFinding } from '../../ui/request-text.js';
 import { pointerIn, screenScale } from '../../ui/screen-scale.js';
 import { adopt } from '../../ui/sheet.js';
 import type { PanelHost } from '../../ui/view.js';
@@ -100,7 +102,7 @@ export class HistoryView extends WideView {
       this.#operations = state.operations;
       this.#foundNoError = false;
     }
-    const report = state.check.status === 'checked' ? state.check.report : null;
+    const report = state.check.status === 'checked' && state.check.report.levels[0] ? state.check.report : null;
     const isNew = report !== this.#report;
     if (isNew) this.#setReport(report);
     if (!this.#chosen) this.#span = defaultSpan(state, this.#lanes, this.#plotWidth(state));
@@ -159,10 +161,10 @@ export class HistoryView extends WideView {
             ${figureButtons(t, 'history', (command) => this.emit('figure', command), isEmpty)}
           </span>
         </div>
-        <p class="check-status" role="status">${checkStatus(state, this.#foundNoError, t)} ${this.#points.size > 0 ? words.dots : nothing}</p>
+        <p class="check-status" role="status">${checkStatus(check, this.#foundNoError, t)} ${this.#points.size > 0 ? words.dots : nothing}</p>
         <div class="history-body ${this.#isBeside ? 'beside' : ''}">
           <div class="history-main">${isEmpty ? html`<p class="quiet">${words.none}</p>` : this.#chart(state)}</div>
-          ${report ? levels({ report, operations, imported, shown: this.#level, onLevel: (level) => this.#toggle(level), onOperation: (id) => this.#goTo(id) }, t) : nothing}
+          ${report ? levels({ report, operations, imported, shown: this.#level, unplacedAt: (result) => this.#unplacedAt(result), onLevel: (level) => this.#toggle(level), onOperation: (id) => this.#goTo(id) }, t) : nothing}
         </div>
       `,
       this.root,
@@ -224,12 +226,12 @@ export class HistoryView extends WideView {
     return chart;
   }
 
-  #nameOf({ operation: { view, stale } }: Bar, { imported }: HistoryState): string {
+  #nameOf({ operation: { view, finding } }: Bar, { imported }: HistoryState): string {
     const { t } = this;
     const location = imported?.locations[view.id];
     const when = location ? t.history.file.location(location) : t.history.called(view.calledMs);
     const outcome = t.history.outcome[outcomeOf(view)];
-    const marked = stale ? (stale.isAllowed ? t.figure.allowedStale : t.cluster.answer.stale)(outcome) : outcome;
+    const marked = withFinding(outcome, finding, t);
     const point = this.#points.get(view.id);
     const name = t.history.operationLabel(view.client, inFull(view, t), marked, when);
     return point ? `${name} · ${t.history.point(point.number, point.key)}` : name;
@@ -260,16 +262,23 @@ export class HistoryView extends WideView {
     const results = this.#report?.levels ?? [];
     const result =
       results.find(({ level }) => level === this.#level) ?? results.find(({ verdict }) => verdict === 'violated');
-    return new Set(result ? unplaced(result) : []);
+    return new Set(result ? this.#unplacedAt(result) : []);
   }
 
-  #detailsProps({ operations, imported, markers }: HistoryState): DetailsProps {
+  /** For linearizability these are the answers that every view marks, if the checker has found them. */
+  #unplacedAt(result: HistoryReport['levels'][number]): number[] {
+    const breaks = result.level === 'linearizable' ? (this.#state?.answers?.breaks ?? []) : [];
+    return breaks.length > 0 ? breaks.map(({ operation }) => operation) : unplaced(result);
+  }
+
+  #detailsProps({ operations, imported, markers, findingOf }: HistoryState): DetailsProps {
     const id = this.#hovered ?? this.#active;
     const op = id === null ? undefined : operations[id];
     const moment = this.#cursor ?? op?.calledMs;
     return {
       op,
       point: id === null ? undefined : this.#points.get(id),
+      finding: op && findingOf(op),
       isUnplaced: id !== null && this.#unplaced().has(id),
       cursorMs: this.#cursor,
       recalled: moment === undefined || imported ? null : this.#past.recall(moment, op),
@@ -309,7 +318,9 @@ export class HistoryView extends WideView {
   }
 
   #toFirstError(): void {
-    const found = firstError(this.#operations ?? [], this.#report);
+    const operations = this.#operations ?? [];
+    const wrong = operations.find((op) => isViolation(this.#state?.findingOf(op)));
+    const found = wrong?.id ?? firstError(operations, this.#report);
     this.#foundNoError = found === null;
     if (found === null) this.draw();
     else this.#goTo(found);

@@ -3,7 +3,6 @@ import type { HistoryReport, Level, OperationView } from '../../analysis/index.j
 import type { PanelStrings } from '../../i18n/index.js';
 import type { ImportedHistory } from './imported.js';
 import { brief } from './labels.js';
-import { unplaced } from './points.js';
 
 const MARKS = { holds: '✓', violated: '✕', exhausted: '?' } as const;
 /** How many operations of a violation get a button. */
@@ -15,25 +14,27 @@ export interface LevelsProps {
   imported: ImportedHistory | undefined;
   /** The level whose order is drawn. */
   shown: Level | null;
+  /** The operations that a level has no place for. */
+  unplacedAt(result: HistoryReport['levels'][number]): number[];
   onLevel(level: Level): void;
   onOperation(id: number): void;
 }
 
 /** The verdict at each consistency level, strongest first. */
 export function levels(props: LevelsProps, t: PanelStrings): TemplateResult {
-  const { report, operations, imported, shown, onLevel, onOperation } = props;
+  const { report, operations, imported, shown, unplacedAt, onLevel, onOperation } = props;
   const words = t.history;
   const label = (id: number) => {
     const op = operations[id];
     const location = imported?.locations[id];
-    const name = op ? `${op.client}: ${brief(op, t.isLabel(op.key, op.value))}` : words.operation(id);
+    const name = op ? `${op.client}: ${brief(op, t.isLabel(op.key, op.value))}` : '';
     return location ? `${words.file.location(location)} · ${name}` : name;
   };
   return html`
     <ol class="ladder" aria-label=${words.levels}>
       ${report.levels.map((result) => {
         const { level, verdict, witness, prefix, words: why } = result;
-        const conflicting = new Set(unplaced(result));
+        const conflicting = new Set(unplacedAt(result));
         return html`
           <li class="rung ${verdict}" data-level=${level}>
             <span class="verdict" aria-hidden="true">${MARKS[verdict]}</span>
@@ -45,8 +46,8 @@ export function levels(props: LevelsProps, t: PanelStrings): TemplateResult {
                   : nothing
               }
               <p class="quiet">${words.guarantee[level]}</p>
-              ${why ? html`<p class="why">${words.why(verdict, withNames(why, report.clients))}</p>` : nothing}
-              <div class="buttons">${result.operations
+              ${why ? html`<p class="why">${words.why(verdict, imported ? why : withNames(why, operations, t))}</p>` : nothing}
+              <div class="buttons">${[...new Set([...conflicting, ...result.operations])]
                 .slice(0, MAX_BUTTONS)
                 .sort((a, b) => a - b)
                 .map(
@@ -69,10 +70,10 @@ export function levelsInBrief({ levels: [strongest, ...weaker] }: HistoryReport,
   return html`<b class=${verdict}>${words.summary[verdict]}</b> ${verdict === 'holds' ? nothing : weaker.map(level)}`;
 }
 
-/** Replaces the checker's client numbers by their names. */
-function withNames(why: string, clients: readonly string[]): string {
-  return why.replace(/\(client (\d+) /g, (all, number) => {
-    const name = clients[Number(number)];
-    return name === undefined ? all : `(${name} `;
+/** Replaces the checker's numbers of a run's operations and clients by their times and names. */
+function withNames(why: string, operations: readonly OperationView[], t: PanelStrings): string {
+  return why.replace(/operation (\d+) \(client \d+ /g, (all, id) => {
+    const op = operations[Number(id)];
+    return op ? `${t.history.operationAt(op.calledMs)} (${op.client} ` : all;
   });
 }

@@ -1,10 +1,11 @@
+import { checkOf, findingOf } from '../../analysis/clients/history-check.js';
 import type { HistoryFile } from '../../analysis/clients/history-file.js';
-import { stalenessOf } from '../../analysis/clients/stale-reads.js';
+import type { OperationView } from '../../analysis/index.js';
 import * as is from '../../engine/arguments.js';
 import { can, type Run } from '../../engine/run.js';
 import { whileAlive } from '../../store/failure.js';
 import type { Notes, Resumable } from '../../store/panel-state.js';
-import { checkRecording, runCheck } from '../../store/queries/consistency-check.js';
+import { checkRecording, followAnswers, runCheck } from '../../store/queries/consistency-check.js';
 import { objectWith, orNull, span } from '../../store/session/stored-shapes.js';
 import { marksFromDom } from '../../ui/graphics/dom-to-marks.js';
 import type { PanelContext, RunMount, RunPanel } from '../../ui/panel.js';
@@ -122,9 +123,13 @@ class HistoryPanel implements RunPanel, Resumable {
     if (this.#wasChecked) this.#checkRun(run);
     const { branch, timeMs, endTimeMs } = run.frame().header;
     const { operations, cluster } = this.#feed.read(run);
+    const findingIn = (view: OperationView) => findingOf(view, operations, run);
+    this.#runCheck.keepIfAbout(operations);
     this.#view.update({
       operations,
-      operationOf: (view) => ({ ...operationOf(view, cluster), stale: stalenessOf(view, operations, run) }),
+      operationOf: (view) => ({ ...operationOf(view, cluster), finding: findingIn(view) }),
+      findingOf: findingIn,
+      answers: checkOf(run),
       leaderships: can(run, 'raft') ? cluster.leaderships : null,
       timeMs,
       endTimeMs,
@@ -148,6 +153,7 @@ class HistoryPanel implements RunPanel, Resumable {
     this.#view.update({
       operations: imported.operations,
       operationOf,
+      findingOf: () => undefined,
       leaderships: null,
       markers: [],
       actions: [],
@@ -163,17 +169,20 @@ class HistoryPanel implements RunPanel, Resumable {
 
   #checkRun(run: Run): void {
     if (!can(run, 'act')) return;
-    const { branch, step, headStep, endTimeMs } = run.frame().header;
+    const { branch, step, headStep } = run.frame().header;
     if (branch !== this.#checkedBranch) this.#runCheck.clear();
     this.#checkedBranch = branch;
     this.#wasChecked = false;
     const recording = (step === headStep ? run : run.at(headStep)).pack();
-    this.#runCheck.start(endTimeMs, (hooks) => checkRecording(recording, hooks));
+    const { operations } = this.#feed.read(run);
+    this.#runCheck.start((hooks) => checkRecording(recording, hooks), { step: headStep, operations });
+    const { store } = this.#context;
+    followAnswers(run, false, () => store.run === run && store.changed());
   }
 
   #checkFile({ contents, initial, nilMatchesAny }: HistoryFile, imported: ImportedHistory): void {
     const options = { ...initialOption(initial), nilMatchesAny };
-    this.#fileCheck.start(imported.end, async (hooks) =>
+    this.#fileCheck.start(async (hooks) =>
       imported.renumber(await runCheck((workshop) => workshop.check(contents, { ...options, ...hooks }))),
     );
   }

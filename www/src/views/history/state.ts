@@ -1,7 +1,8 @@
 // What the history view is given to draw.
 
 import type { TemplateResult } from 'lit';
-import type { Failure, HistoryReport, Marker, OperationView } from '../../analysis/index.js';
+import type { Finding } from '../../analysis/clients/history-check.js';
+import type { Failure, HistoryCheck, HistoryReport, Marker, OperationView } from '../../analysis/index.js';
 import type { Leadership, Operation, TimedAction } from './drawing/facts.js';
 import type { ImportedHistory } from './imported.js';
 import type { Recalled } from './values.js';
@@ -12,13 +13,24 @@ export type CheckState =
   | { status: 'none' }
   | { status: 'checking'; decided: number }
   | { status: 'failed'; failure: Failure }
-  /** `untilMs` is the end of the history that was checked. */
-  | { status: 'checked'; report: HistoryReport; untilMs: number };
+  /** `of` is set for a run. Once its history has grown, `report` keeps only what more operations cannot change. */
+  | { status: 'checked'; report: HistoryReport; of?: CheckedHistory | undefined; outdated?: Verdict };
+
+/** The operations of a branch at its last step. */
+export interface CheckedHistory {
+  step: number;
+  operations: readonly OperationView[];
+}
+
+export type Verdict = HistoryReport['levels'][number]['verdict'];
 
 export interface HistoryState {
   /** All operations of the branch, also those after the present moment. */
   operations: readonly OperationView[];
   operationOf(view: OperationView): Operation;
+  findingOf(view: OperationView): Finding | undefined;
+  /** The checker's result for each answer, if it has been asked. */
+  answers?: HistoryCheck | undefined;
   /** `null` if the history has no terms. */
   leaderships: readonly Leadership[] | null;
   markers: readonly Marker[];

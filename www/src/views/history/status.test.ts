@@ -2,21 +2,24 @@ import { expect, test } from 'vitest';
 import type { HistoryReport, OperationView } from '../../analysis/index.js';
 import { history as en } from '../../i18n/en/features/history.js';
 import { history as zh } from '../../i18n/zh/features/history.js';
-import { isAllowed } from './status.js';
-
-const read = (mode: string) => [{ id: 0, kind: 'get', mode }] as OperationView[];
-const report = (sequential: string) =>
-  ({
-    levels: ['violated', sequential].map((verdict) => ({ verdict, operations: [0], prefix: [] })),
-  }) as unknown as HistoryReport;
+import { Check } from './check.js';
 
 test.each([
-  ['session', 'holds', true],
-  ['session', 'violated', false],
-  ['local', 'holds', false],
-  ['readIndex', 'holds', false],
-])('a stale %s read where sequential consistency %s is allowed: %s', (mode, sequential, expected) => {
-  expect(isAllowed(read(mode), report(sequential))).toBe(expected);
+  ['holds', []],
+  ['exhausted', []],
+  ['violated', ['violated']],
+])('when a history that is checked as "%s" grows, the verdicts %j are left', async (verdict, left) => {
+  const report = { levels: [{ verdict }, { verdict: 'holds' }] } as HistoryReport;
+  const operations: OperationView[] = [];
+  const check = new Check(() => {});
+  const verdicts = () =>
+    check.state.status === 'checked' ? check.state.report.levels.map((one) => one.verdict) : null;
+  check.start(async () => report, { step: 7, operations });
+  await expect.poll(verdicts).toEqual([verdict, 'holds']);
+  check.keepIfAbout(operations);
+  expect(verdicts()).toEqual([verdict, 'holds']);
+  check.keepIfAbout([{ id: 0 } as OperationView]);
+  expect(verdicts()).toEqual(left);
 });
 
 test('the sentence about the dots promises no numbers, because a narrow bar has none', () => {

@@ -1,6 +1,7 @@
 // The requests of highlighted clients, for a lesson that shows the logs without the cluster.
 
 import { html, type TemplateResult } from 'lit';
+import { isViolation } from '../../analysis/clients/history-check.js';
 import { latestRequests, recentOperations } from '../../analysis/clients/requests.js';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
@@ -19,9 +20,9 @@ export function requestLines(run: Run, highlight: Highlight, t: CoreStrings): Te
     .filter(({ operation }) => hasClient(highlight, operation.client))
     .sort((a, b) => a.operation.id - b.operation.id)
     .map((fact) => {
-      const { operation, server, stale } = fact;
+      const { operation, server, finding } = fact;
       const request = requestText(operation, t.isLabel(operation.key, operation.value));
-      const state = stale ? 'stale' : (operation.outcome ?? 'pending');
+      const state = isViolation(finding) ? 'stale' : (operation.outcome ?? 'pending');
       const answer = operation.outcome ? answerText(fact, t, MAX_LENGTH) : `→ ${t.figure.waiting}`;
       return html`<p class="log-request" data-state=${state}><span>${t.cluster.clientLabel(operation.client, server, request)}</span> <b>${answer}</b></p>`;
     });

@@ -6,6 +6,6 @@ const ANSWER_MS = 500;
 const STALE_READ_MS = 1_500;
 
 /** Whether a request is still pending, or was answered a moment ago. One that reached no server is left to the sentence. */
-export const isRecent = ({ operation, server, stale }: ClientFact, timeMs: number): boolean =>
+export const isRecent = ({ operation, server, finding }: ClientFact, timeMs: number): boolean =>
   (server !== null || operation.outcome !== 'fail') &&
-  timeMs - (operation.returnedMs ?? timeMs) <= (stale ? STALE_READ_MS : ANSWER_MS);
+  timeMs - (operation.returnedMs ?? timeMs) <= (finding ? STALE_READ_MS : ANSWER_MS);

@@ -146,12 +146,12 @@ export function buildScene(state: SceneState, surroundings: Surroundings, before
   const servers = frame.servers
     .filter(({ id }) => geometry.places.has(id))
     .map((server) => serverLabels(server, collectNotes(server, state), inscriptions, context));
-  const isShown = ({ stale, operation }: ClientFact) =>
-    stale || !hides(state.highlight, 'clients') || hasClient(state.highlight, operation.client);
+  const isShown = ({ finding, operation }: ClientFact) =>
+    finding || !hides(state.highlight, 'clients') || hasClient(state.highlight, operation.client);
   const shown = state.clients.filter(isShown);
   const maxCards = state.isFreePlay && !geometry.isWide ? NARROW_CARDS : Infinity;
   const withCards = shown.filter(
-    ({ stale, operation }, i) => i < maxCards || stale || hasClient(state.highlight, operation.client),
+    ({ finding, operation }, i) => i < maxCards || finding || hasClient(state.highlight, operation.client),
   );
   const clients = clientLabels(withCards, state.highlight, context);
   const losses = lossMarks(lost, context);
@@ -272,9 +272,8 @@ function collectNotes(server: FrameServer, state: SceneState): ServerNotes {
     isBrief,
     isOld: !design && !state.isAsking && isOldLeader(server, frame, state.membership.servers[id - 1]?.peers),
     stale: clients.some(
-      ({ stale, isAllowed, operation: read }) =>
-        stale &&
-        !isAllowed &&
+      ({ finding, operation: read }) =>
+        finding?.kind === 'stale' &&
         read.kind === 'get' &&
         read.server === id &&
         read.key === first?.key &&

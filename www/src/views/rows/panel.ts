@@ -1,6 +1,7 @@
 // The rows in the page: paints their marks, and lets the reader open an entry or tap a server.
 
 import { html, nothing, render, type SVGTemplateResult, svg } from 'lit';
+import { checkOf } from '../../analysis/clients/history-check.js';
 import { leaderOf } from '../../analysis/index.js';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
@@ -88,7 +89,7 @@ class RowsPanel {
       opened: this.#opened,
     };
     // During playback, the time changes only what `#renderMotion` paints.
-    const position = { branch, step, timeMs: playing ? null : timeMs };
+    const position = { branch, step, timeMs: playing ? null : timeMs, check: checkOf(run) };
     const inputs = { ...scene, ...position, ...requests, size: this.#size, hovered: this.#hovered, isExport };
     if (!this.#shown || hasChanged(this.#shown.inputs, inputs)) {
       if (moves?.allowed.length) scene.moves = moves;

@@ -1,9 +1,10 @@
 // Reads the clients' part of a trace, step by step: each request and retry, what a read waits for, and each response.
 
+import { type Finding, findingOf } from '../../analysis/clients/history-check.js';
 import { READ_ABORTS } from '../../analysis/clients/read-aborts.js';
 import { hasClientLatency, type Service, serviceOf } from '../../analysis/clients/read-service.js';
 import { type ReadWait, waitOf } from '../../analysis/clients/read-wait.js';
-import { recentOperations, staleFact } from '../../analysis/clients/requests.js';
+import { recentOperations } from '../../analysis/clients/requests.js';
 import { type Retry, retriesIn } from '../../analysis/clients/retries.js';
 import { isWrite } from '../../analysis/clients/stale-reads.js';
 import type { EventView, OperationView } from '../../analysis/index.js';
@@ -28,9 +29,7 @@ interface Response extends About {
   /** The client has given up, and no server has sent it a reply. */
   isUnanswered?: boolean;
   isNotLeader?: boolean;
-  isStale?: boolean;
-  /** The read's mode allows a stale answer. */
-  isAllowed?: boolean | undefined;
+  finding?: Finding | undefined;
 }
 
 /** A read that waits for an entry or a first commit. A wait for a majority or a leader needs no item, because the messages show it. */
@@ -146,11 +145,11 @@ export class ClientTrace {
     const server = isRetry ? attempt.server : (operation.server ?? attempt.server);
     if (attempt.server === null) found.requests.push({ ...at, kind: 'request', operation, server, isRetry });
     const isNotLeader = events.some(({ kind, data }) => kind === 'refused' && data.reason.type === 'notLeader');
-    const { stale, isAllowed } = staleFact(operation, operation.kind === 'get' ? recentOperations(state) : [], state);
+    const finding = findingOf(operation, operation.kind === 'get' ? recentOperations(state) : [], state);
     // The history counts a read without an answer as failed, because it has changed nothing.
     const isUnanswered =
       operation.outcome === 'unknown' || (operation.outcome === 'fail' && !isWrite(operation) && !attempt.isRefused);
-    const result = { isUnanswered, isNotLeader, isStale: stale, isAllowed };
+    const result = { isUnanswered, isNotLeader, finding };
     found.responses.push({ ...at, kind: 'response', operation, server, ...result });
     this.#attempts.delete(operation.id);
   }

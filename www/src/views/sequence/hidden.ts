@@ -22,9 +22,11 @@ export function hiddenIn({ items }: Trace, pointed: Message[][], context: Contex
   const { run, story, highlight } = context;
   const targets = [...highlight, ...captionTargets(run, story)];
   const clientItems = items.filter((item) => 'operation' in item);
-  const staleReads = clientItems.flatMap((item) => (item.kind === 'response' && item.isStale ? item.operation.id : []));
+  const wrongAnswers = clientItems.flatMap((item) =>
+    item.kind === 'response' && item.finding ? item.operation.id : [],
+  );
   const stays = ({ operation }: ClientItem) =>
-    staleReads.includes(operation.id) || hasClient(targets, operation.client);
+    wrongAnswers.includes(operation.id) || hasClient(targets, operation.client);
 
   const unwanted = unwantedServers(context);
   const endsOf = ({ data }: Message) => [data.from, data.to];

@@ -95,7 +95,7 @@ export function clientText(item: ClientItem, t: CoreStrings): string {
   if (item.redirect) return words.redirect(t.serverName(item.redirect));
   if (item.isUnanswered) return words.noReply;
   const read = keyText(operation, t);
-  const text = outcomeText({ operation, server, stale: Boolean(item.isStale), isAllowed: item.isAllowed }, read, t);
+  const text = outcomeText({ operation, server, finding: item.finding }, read, t);
   return outcome === 'fail' && item.isNotLeader ? words.about(text, words.notLeader) : text;
 }
 

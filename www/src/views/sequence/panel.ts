@@ -1,4 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { checkOf } from '../../analysis/clients/history-check.js';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
 import { showsText } from '../../scenario/presentation/figure.js';
@@ -27,7 +28,7 @@ export const mount = (context: PanelContext<CoreStrings>): RunPanel => new Seque
 class SequencePanel implements RunPanel {
   readonly #context: PanelContext<CoreStrings>;
   readonly #observer: ResizeObserver;
-  #source: { run: Run; story: Story | null; branch: number; trace: Trace } | undefined;
+  #source: { run: Run; story: Story | null; branch: number; check: unknown; trace: Trace } | undefined;
   #read: { key: string; sequence: Sequence } | undefined;
   #drawn: { key: string; rows: Row[]; view: (present: number) => TemplateResult } | undefined;
   /** The view scrolls only when this changes, so the user can look elsewhere during a pause. */
@@ -84,8 +85,14 @@ class SequencePanel implements RunPanel {
     const { story, state } = store;
     const { step, branch, headStep } = run.frame().header;
     const old = this.#source;
-    const isSame = old?.run === run && old.story === story && old.branch === branch && old.trace.step <= headStep;
-    this.#source = isSame ? old : { run, story, branch, trace: traceOf({ run, story }) };
+    const check = checkOf(run);
+    const isSame =
+      old?.run === run &&
+      old.story === story &&
+      old.branch === branch &&
+      old.check === check &&
+      old.trace.step <= headStep;
+    this.#source = isSame ? old : { run, story, branch, check, trace: traceOf({ run, story }) };
     const ahead = (Math.floor(step / STEPS_AHEAD) + 2) * STEPS_AHEAD;
     const trace = this.#source.trace.readTo(story ? Math.min(lastStepOf(run, story), ahead) : step);
     const highlight = state.highlight.filter(

@@ -1,5 +1,6 @@
 // Turns the trace of a run into the rows of a sequence diagram.
 
+import { isViolation } from '../../analysis/clients/history-check.js';
 import { markersOf } from '../../analysis/events/marker-feed.js';
 import type { Run } from '../../engine/run.js';
 import type { CoreStrings } from '../../i18n/index.js';
@@ -211,7 +212,7 @@ function clientRow(item: ClientItem, t: CoreStrings): Row {
     return { step, timeMs, kind: 'note', text: remark ? `${text} (${remark})` : text, actors: [client] };
   const ends = isReply ? { from: server, to: client } : { from: client, to: server };
   const row = { ...messageRow({ step, timeMs }, text, { ...ends, fate: 'arrived', endStep: step }, isReply), remark };
-  return isReply && (outcome !== 'ok' || (item.isStale && !item.isAllowed)) ? { ...row, tone: 'refusal' } : row;
+  return isReply && (outcome !== 'ok' || isViolation(item.finding)) ? { ...row, tone: 'refusal' } : row;
 }
 
 /** The clients in the order of their first rows, and then the servers. */

@@ -60,7 +60,8 @@ export const history = {
   checked: ({ operations, keys, failed, unknown }: HistoryReport): string =>
     `Checked ${count(operations, 'operation')} on ${count(keys, 'key')} (${decimal(failed)} failed, ${decimal(unknown)} unknown).`,
   dots: 'The dots show the longest legal order.',
-  outdated: 'The history has grown since this check.',
+  outdated: (step: number, wasLinearizable: boolean): string =>
+    `The history has grown since the check at step ${decimal(step)}${wasLinearizable ? ', which found no violation up to there' : ''}.`,
   failed: (why: string): string => `The check failed: ${why}`,
   firstError: 'First error',
   noError: 'There is no error.',
@@ -91,7 +92,8 @@ export const history = {
   /** The checker's explanation, which is in English. Other languages summarize it. */
   why: (_verdict: 'holds' | 'violated' | 'exhausted', text: string): string => text,
   showOrder: 'Show order',
-  operation: (id: number): string => `operation ${id}`,
+  /** In that explanation, an operation of a run is named by its invocation. Numbers are left to the dots. */
+  operationAt: (calledMs: number): string => `the operation at ${ms(calledMs)}`,
 
   file: {
     open: 'Open history file…',

@@ -7,9 +7,9 @@ export const violations = {
   anomaly: (anomaly: Anomaly): string => {
     switch (anomaly.kind) {
       case 'staleValue':
-        return `Stale read: client ${anomaly.client} got ${anomaly.got === null ? 'no value' : `"${anomaly.got}"`} after the write of "${anomaly.missed}" had completed.`;
+        return `Stale read: client ${anomaly.client} got ${anomaly.got === null ? 'no value' : `"${anomaly.got}"`} after the ${anomaly.missed === null ? 'delete' : `write of "${anomaly.missed}"`} had completed.`;
       case 'staleState':
-        return `Stale read: S${anomaly.server} answered client ${anomaly.client}'s read of ${anomaly.key} from a state that lacks a completed write.`;
+        return `S${anomaly.server} answered client ${anomaly.client}'s read of ${anomaly.key} from a state that lacks a completed write.`;
       case 'executedTwice':
         return `Executed twice: one command of client ${anomaly.client} was applied at index ${anomaly.first} and again at index ${anomaly.second}.`;
     }
@@ -46,7 +46,7 @@ export const violations = {
     I26: 'A server without a vote still takes part in decisions.',
     I27: "A server's committed log differs from the cluster's.",
     I28: 'Lost write: a write that was acknowledged to a client is missing.',
-    I29: "Stale read: a client's read missed a write that had already completed.",
+    I29: 'A server answered a read from a state that lacks a completed write.',
     I30: 'A state machine applied a command twice or out of order.',
     I31: "A follower accepted entries although its log does not match the leader's.",
     I32: 'A follower committed entries that it had not matched with the leader.',

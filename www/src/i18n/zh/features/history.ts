@@ -46,7 +46,8 @@ export const history: PanelWords['history'] = {
   checked: ({ operations, keys, failed, unknown }) =>
     `已检查 ${decimal(keys)} 个键上的 ${decimal(operations)} 个操作（${decimal(failed)} 个失败，${decimal(unknown)} 个结果未知）。`,
   dots: '圆点表示最长的合法操作顺序。',
-  outdated: '检查之后历史又有更新。',
+  outdated: (step, wasLinearizable) =>
+    `上次检查到第 ${decimal(step)} 步${wasLinearizable ? '，当时没有发现违规' : ''}，此后历史又有更新。`,
   failed: (why) => `检查失败：${why}`,
   firstError: '第一个错误',
   noError: '没有错误。',
@@ -76,7 +77,7 @@ export const history: PanelWords['history'] = {
   },
   why: (verdict) => (verdict === 'exhausted' ? '搜索预算已用完。' : '以下操作无法排成合法顺序：'),
   showOrder: '显示顺序',
-  operation: (id) => `操作 ${id}`,
+  operationAt: (calledMs) => `${ms(calledMs)}时调用的操作`,
 
   file: {
     open: '打开历史文件…',

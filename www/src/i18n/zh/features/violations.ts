@@ -6,9 +6,9 @@ export const violations: typeof english = {
   anomaly: (anomaly) => {
     switch (anomaly.kind) {
       case 'staleValue':
-        return `过期读（stale read）：写入“${anomaly.missed}”已经完成，客户端 ${anomaly.client} 却${anomaly.got === null ? '没有读到值' : `读到了“${anomaly.got}”`}。`;
+        return `过期读（stale read）：${anomaly.missed === null ? '删除' : `写入“${anomaly.missed}”`}已经完成，客户端 ${anomaly.client} 却${anomaly.got === null ? '没有读到值' : `读到了“${anomaly.got}”`}。`;
       case 'staleState':
-        return `过期读（stale read）：S${anomaly.server} 响应客户端 ${anomaly.client} 对 ${anomaly.key} 的读请求时，状态机缺少已完成的写入。`;
+        return `S${anomaly.server} 响应客户端 ${anomaly.client} 对 ${anomaly.key} 的读请求时，状态机缺少已完成的写入。`;
       case 'executedTwice':
         return `重复执行：客户端 ${anomaly.client} 的同一条命令在索引 ${anomaly.first} 和 ${anomaly.second} 各应用了一次。`;
     }
@@ -44,7 +44,7 @@ export const violations: typeof english = {
     I26: '没有投票权的节点仍在参与决策。',
     I27: '一个节点已提交的日志与集群的不一致。',
     I28: '写入丢失：已向客户端确认的写入不见了。',
-    I29: '过期读（stale read）：客户端没有读到已经完成的写入。',
+    I29: '节点响应读请求时，状态机缺少已完成的写入。',
     I30: '状态机重复或乱序应用了命令。',
     I31: 'Follower 的日志与 Leader 不匹配，却接受了新条目。',
     I32: 'Follower 提交了尚未与 Leader 确认匹配的条目。',

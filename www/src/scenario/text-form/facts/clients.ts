@@ -1,6 +1,8 @@
 // The facts about the last write or read of a client.
 
-import { stalenessOf } from '../../../analysis/clients/stale-reads.js';
+import { type Finding, findingOf, isStale } from '../../../analysis/clients/history-check.js';
+import { mayChangeKey } from '../../../analysis/clients/stale-reads.js';
+import type { RaftError } from '../../../engine/error.js';
 import type { Action, Cluster, OperationView } from '../../../engine.js';
 import type { Line } from '../parser/line.js';
 import { readText, readValue } from '../parser/read-request.js';
@@ -12,6 +14,10 @@ const LOAD_CLIENT = 'load-';
 /** A retry is looked for among this many of the latest actions. */
 const RECENT_ACTIONS = 200;
 const WRITE_FINDINGS = { ok: 'foundWriteOk', fail: 'foundWriteRefused', unknown: 'foundWriteUnanswered' } as const;
+const READ_FINDINGS = { stale: 'foundStaleRead', fresh: 'foundFreshRead', noOrder: 'foundReadWithoutOrder' } as const;
+
+/** What is known of a read that has succeeded. */
+type Freshness = keyof typeof READ_FINDINGS;
 
 export interface ReadFact {
   is: 'failed' | 'stale' | 'fresh' | 'answered';
@@ -51,25 +57,73 @@ export const CLIENT_FACTS = {
       line.offer('nothing');
       return { is: 'answered', value: readValue(line), client: readClient(line) };
     },
-    holds: ({ is, value, client }, run) => {
-      const read = lastRequest(run, client, isRead);
-      if (!read?.outcome) return false;
-      if (read.outcome !== 'ok') return is === 'failed';
-      if (is === 'stale' || is === 'fresh') return isStale(read, run) === (is === 'stale');
-      return read.value === value;
-    },
+    holds: readHolds,
+    // The clients of a load keep reading, so a wait for a stale read goes on until one is proved.
+    start: (fact, run) => () =>
+      readHolds(fact, run) && (fact.is !== 'stale' || !isOfLoad(fact.client, run) || isProvedStale(fact, run)),
     instead: ({ is, client }, run) => {
       const read = lastRequest(run, client, isRead);
       if (!read) return textError('noReadYet', {});
       if (!read.outcome) return textError('readIsPending', {});
       if (read.outcome !== 'ok') return textError('foundReadFailed', {});
-      const value = read.value === null ? 'nothing' : `"${read.value}"`;
-      if (isStale(read, run)) return textError('foundStaleRead', { value });
-      return textError(is === 'stale' ? 'foundFreshRead' : 'foundRead', { value });
+      const freshness = provedFreshness(read, run);
+      return readError(freshness === 'fresh' && is !== 'stale' ? undefined : freshness, read);
+    },
+    claim: ({ is, client }, run) => {
+      const read = lastRequest(run, client, isRead);
+      if (!read || (is !== 'stale' && is !== 'fresh')) return undefined;
+      const [proved, recording] = [provedFreshness(read, run), run.pack()];
+      return async (checker) => {
+        const { acceptedReads, breaks } = await checker(recording);
+        const found = breaks.find(({ operation }) => operation === read.id);
+        const freshness = found ? freshnessOf(found) : acceptedReads.includes(read.id) ? 'fresh' : proved;
+        if (!freshness) return textError('readIsUndecided', { value: quotedValue(read) });
+        return freshness === is ? undefined : readError(freshness, read);
+      };
     },
     topic: () => 'read',
   }),
 };
+
+/** A fact about staleness holds unless it is refuted, because a reader's browser has no checker. */
+function readHolds({ is, value, client }: ReadFact, run: Cluster): boolean {
+  const read = lastRequest(run, client, isRead);
+  if (!read?.outcome) return false;
+  if (read.outcome !== 'ok') return is === 'failed';
+  if (is === 'stale' || is === 'fresh') return (provedFreshness(read, run) ?? is) === is;
+  return read.value === value;
+}
+
+function isProvedStale({ client }: ReadFact, run: Cluster): boolean {
+  const read = lastRequest(run, client, isRead);
+  return read !== undefined && provedFreshness(read, run) === 'stale';
+}
+
+function provedFreshness(read: OperationView, run: Cluster): Freshness | undefined {
+  const operations = run.history();
+  const finding = findingOf(read, operations, run);
+  return finding ? freshnessOf(finding) : hasLatestValue(read, operations) ? 'fresh' : undefined;
+}
+
+const freshnessOf = (finding: Finding): Freshness => (isStale(finding) ? 'stale' : 'noOrder');
+
+/** Whether a read gives the value of a write that began after all others on its key had completed, and that completed before the read. */
+function hasLatestValue(read: OperationView, operations: readonly OperationView[]): boolean {
+  const writes = operations.filter(
+    (one) => one.key === read.key && mayChangeKey(one) && one.calledMs <= (read.returnedMs ?? Infinity),
+  );
+  const last = writes.pop();
+  if (!last) return read.value === null;
+  const precedes = (a: OperationView, b: OperationView) =>
+    a.outcome === 'ok' && (a.returnedMs ?? Infinity) < b.calledMs;
+  const isLatest = precedes(last, read) && writes.every((write) => precedes(write, last));
+  return isLatest && last.kind !== 'append' && last.value === read.value;
+}
+
+const quotedValue = ({ value }: OperationView): string => (value === null ? 'nothing' : `"${value}"`);
+
+const readError = (freshness: Freshness | undefined, read: OperationView): RaftError =>
+  textError(freshness ? READ_FINDINGS[freshness] : 'foundRead', { value: quotedValue(read) });
 
 /** The last write of a client, or else the one that was sent last. A retry sends an earlier write again. */
 export const lastWrite = (run: Cluster, client = lastRetrier(run)): OperationView | undefined =>
@@ -87,7 +141,8 @@ function lastRetrier(run: Cluster): string | undefined {
 }
 
 const readClient = (line: Line): string | undefined => (line.takes('as') ? readText(line) : undefined);
-const isStale = (read: OperationView, run: Cluster): boolean => stalenessOf(read, run.history(), run) !== null;
+const isOfLoad = (client: string | undefined, run: Cluster): boolean =>
+  run.experiment.cluster.load !== undefined && client?.startsWith(LOAD_CLIENT) === true;
 const isRead = ({ kind }: OperationView): boolean => kind === 'get';
 
 /** The last request that `isMeant`, of one client or of any. The clients of a load count only if they are named. */
@@ -96,8 +151,6 @@ function lastRequest(
   client: string | undefined,
   isMeant: (request: OperationView) => boolean,
 ): OperationView | undefined {
-  const hasLoad = run.experiment.cluster.load !== undefined;
-  const isOfClient = (name: string) =>
-    client === undefined ? !(hasLoad && name.startsWith(LOAD_CLIENT)) : name === client;
+  const isOfClient = (name: string) => (client === undefined ? !isOfLoad(name, run) : name === client);
   return run.history().findLast((request) => isMeant(request) && isOfClient(request.client));
 }

@@ -4,6 +4,7 @@ import type { RaftError } from '../../../engine/error.js';
 import type { Cluster, Condition } from '../../../engine.js';
 import type { Line } from '../parser/line.js';
 import { textError } from '../reasons.js';
+import type { Claim } from '../script.js';
 import type { WithIds } from '../verbs/verb.js';
 
 /** `Known` is what `read` gives, with ids for its servers. A fact about a server has that one as `server`. */
@@ -13,6 +14,8 @@ export interface Fact<Fields = object, Known = WithIds<Fields>> {
   holds(fact: Known, run: Cluster): boolean;
   /** The error of `expect`, which says what is true instead. By default, it lists the main variables of Raft. */
   instead?(fact: Known, run: Cluster): RaftError;
+  /** If `holds` only means that the fact is not refuted: what the commands and the Embed page still have to confirm. */
+  claim?(fact: Known, run: Cluster): Claim | undefined;
   /** When a wait is over, if that differs from `holds`. `start` is called when the wait begins, and returns the test. */
   start?(fact: Known, run: Cluster): () => boolean;
   /** The time at which the fact changes by itself, without a step of the simulation. */

@@ -49,6 +49,7 @@ const AFTER_LAST_MS = 50;
 /** What is known of a run. The planners are valid while the facts have this `version`. */
 interface Known {
   branch: number;
+  check: unknown;
   reader: StoryReader;
   version: string;
   planners: Map<string, Planner>;
@@ -85,8 +86,8 @@ export function historyPlan(scene: HistoryScene, size: HistorySize, at: Position
   const { branch } = run.frame().header;
   const last = lastPosition(scene);
   let state = known.get(run);
-  if (state?.branch !== branch || state.reader.step > last.step) {
-    state = { branch, reader: new StoryReader(run), version: '', planners: new Map() };
+  if (state?.branch !== branch || state.check !== check || state.reader.step > last.step) {
+    state = { branch, check, reader: new StoryReader(run), version: '', planners: new Map() };
     known.set(run, state);
   }
   const facts = state.reader.readUpTo(last);
@@ -96,7 +97,7 @@ export function historyPlan(scene: HistoryScene, size: HistorySize, at: Position
   if (version !== state.version || state.planners.size > MAX_PLANNERS) state.planners.clear();
   state.version = version;
 
-  const look = JSON.stringify([size, t.tag, t.serverName(1), targetsOf(highlight, 'hidden'), check?.linearizableUntil]);
+  const look = JSON.stringify([size, t.tag, t.serverName(1), targetsOf(highlight, 'hidden')]);
   const stops = last.isInStory ? (story?.stops ?? []) : [];
   // The history starts after the given logs, because the run that leads to them is invented.
   const start = story?.given ? { step: story.given.step + 1, timeMs: story.given.timeMs } : null;

@@ -1,8 +1,9 @@
 // Reads the facts of a story by comparing each step with the one before, which works for an engine and for any recording.
 
+import { findingOf } from '../../../analysis/clients/history-check.js';
 import { hasClientLatency, serviceOf } from '../../../analysis/clients/read-service.js';
 import { retriesIn } from '../../../analysis/clients/retries.js';
-import { isWrite, stalenessOf } from '../../../analysis/clients/stale-reads.js';
+import { isWrite } from '../../../analysis/clients/stale-reads.js';
 import type { EventView, OperationView } from '../../../analysis/index.js';
 import { can, type Run, type RunState } from '../../../engine/run.js';
 import type { Position } from '../../../scenario/presentation/story.js';
@@ -67,7 +68,7 @@ export class StoryReader {
       const added = clients > this.#views.length ? state.history({ since: this.#views.length }) : [];
       const views = [...known.flatMap((since) => state.history({ since, limit: 1 })), ...added];
       const ended = views.filter((view) => this.#update(view, { state, now, events: own }, resent.includes(view.id)));
-      for (const view of ended) (this.#operations[view.id] as Operation).stale = stalenessOf(view, this.#views, state);
+      for (const view of ended) (this.#operations[view.id] as Operation).finding = findingOf(view, this.#views, state);
     }
     this.#markSecondExecutions(violations);
     this.step = end.step;
@@ -97,7 +98,7 @@ export class StoryReader {
   #update(view: OperationView, step: Step, isResent: boolean): boolean {
     const { state, now } = step;
     const from = { ...now, timeMs: view.calledMs };
-    const operation: Operation = this.#operations[view.id] ?? { view, attempts: [], from, to: null, stale: null };
+    const operation: Operation = this.#operations[view.id] ?? { view, attempts: [], from, to: null };
     let attempt = operation.attempts.at(-1);
     if (!attempt || isResent) {
       if (attempt) attempt.to ??= now;

@@ -1,6 +1,7 @@
 // The cards that show each client's request and answer in the ring, and the places where a card may stand.
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
+import { isViolation } from '../../../analysis/clients/history-check.js';
 import type { ClientFact } from '../../../analysis/ring-facts.js';
 import { type Highlight, hasClient } from '../../../scenario/presentation/highlight.js';
 import { fitted } from '../../../ui/graphics/letters.js';
@@ -68,12 +69,12 @@ export function clientLabels(
 
 function clientLabel(client: ClientFact, highlighted: boolean, context: LabelContext): ClientLabel {
   const { geometry, t } = context;
-  const { operation, server, stale } = client;
+  const { operation, server, finding } = client;
   const font = geometry.isWide ? Math.min(13, geometry.font) : MIN_FONT;
   const name = highlighted ? operation.client : fitted(operation.client, 12, 110);
   const texts = clientTexts(client, highlighted ? MAX_HIGHLIGHTED : MAX_IN_CARD, context);
   const description = t.cluster.clientLabel(operation.client, server, texts.join(' '));
-  const state = stale && !client.isAllowed ? 'stale' : (operation.outcome ?? 'pending');
+  const state = isViolation(finding) ? 'stale' : (operation.outcome ?? 'pending');
   const target = client.serverCrashed ? undefined : geometry.places.get(server ?? 0);
 
   function draw([box]: Spot): SVGTemplateResult {
@@ -90,7 +91,7 @@ function clientLabel(client: ClientFact, highlighted: boolean, context: LabelCon
   return {
     ...{ state, font, description, target, draw, isHighlighted: highlighted },
     key: `client ${operation.client} ${server}`,
-    importance: highlighted || stale ? IMPORTANCE.highlighted : IMPORTANCE.client,
+    importance: highlighted || finding !== undefined ? IMPORTANCE.highlighted : IMPORTANCE.client,
     content: texts.join(),
     prefers: context.isOutsideRing,
     ...cardSpots(

@@ -35,7 +35,7 @@ export function requestsAt({ clients, highlight }: Facts, previous: Facts | unde
   const candidates = [...clients.filter(isHighlighted), ...clients.filter((one) => isNew(one) && !isDoneWrite(one))];
   const sinceMs = hasMoves && clients[0] ? sentMsOf(clients[0]) : 0;
   return {
-    earlier: clients.filter((one) => one.operation.outcome && !one.stale && !isHighlighted(one) && !isNew(one)),
+    earlier: clients.filter((one) => one.operation.outcome && !one.finding && !isHighlighted(one) && !isNew(one)),
     tied: candidates.find((one) => one.server && !one.serverCrashed && sentMsOf(one) >= sinceMs),
   };
 }
@@ -43,9 +43,8 @@ export function requestsAt({ clients, highlight }: Facts, previous: Facts | unde
 /** Whether a server still has the value that it returned to a stale read. */
 export const hasStaleValue = ({ id, state }: ServerFacts, key: string, { clients }: Facts): boolean =>
   clients.some(
-    ({ stale, isAllowed, server, operation }) =>
-      stale &&
-      !isAllowed &&
+    ({ finding, server, operation }) =>
+      finding?.kind === 'stale' &&
       server === id &&
       operation.kind === 'get' &&
       operation.key === key &&
@@ -65,8 +64,8 @@ const isUnchanged = ({ operation: a }: ClientFact, { operation: b }: ClientFact)
   idOf(a) === idOf(b) && a.calledMs === b.calledMs && a.returnedMs === b.returnedMs && a.outcome === b.outcome;
 
 /** Whether a write to the same key began after a read had returned. */
-function supersedes({ operation: write }: ClientFact, { operation: read, stale }: ClientFact): boolean {
-  if (read.kind !== 'get' || stale || write.kind === 'get' || write.kind === 'refusedChange') return false;
+function supersedes({ operation: write }: ClientFact, { operation: read, finding }: ClientFact): boolean {
+  if (read.kind !== 'get' || finding || write.kind === 'get' || write.kind === 'refusedChange') return false;
   return write.key === read.key && write.id > read.id && write.calledMs >= (read.returnedMs ?? Infinity);
 }
 

@@ -158,7 +158,7 @@ export function readFacts({ run, story, highlight, t, moves }: RowsScene, at?: n
   const named = allNames.filter((name) => hasClient(highlight, name));
   const showsAll = moves || !hides(highlight, 'clients');
   const clients = withRefusedChange(readRequests(state, operations, retries, named), markers, state, t).filter(
-    ({ stale, operation }) => showsAll || stale || named.includes(operation.client),
+    ({ finding, operation }) => showsAll || finding || named.includes(operation.client),
   );
   const clientNames = unique([...(showsAll ? allNames : []), ...clients.map(({ operation }) => operation.client)]);
   const facts: Facts = {

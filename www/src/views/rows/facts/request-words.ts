@@ -22,14 +22,14 @@ export function tagOf({ served, retry }: RequestFact, t: CoreStrings): string {
 /** The tag of an ordinary read gives way before a lane gets a second line. */
 export const hasOrdinaryTag = ({ served }: RequestFact): boolean => served?.service === 'readIndex';
 
-export function remarkOf({ operation, served, wait, fate, stale }: RequestFact, t: CoreStrings): Remark {
+export function remarkOf({ operation, served, wait, fate, finding }: RequestFact, t: CoreStrings): Remark {
   const words = wordsOf(t);
   if (wait) return { texts: waitTexts(wait, t) };
   if (fate) return { texts: words.retryFate[fate] };
   if (operation.outcome !== 'ok' || !served || served.service === 'unconfirmed') return { texts: [] };
   const isConfirmed = served.service === 'readIndex' || served.service === 'noLease';
-  // A stale read is not called confirmed. It is stale only if a rule is off or a bug is injected, and the confirmation may then be missing.
-  if (isConfirmed && stale) return { texts: [] };
+  // A wrong answer is not called confirmed. It is wrong only if a rule is off or a bug is injected, and the confirmation may then be missing.
+  if (isConfirmed && finding) return { texts: [] };
   return { texts: [isConfirmed ? words.confirmed : words.askedNoOther], isOptional: true };
 }
 

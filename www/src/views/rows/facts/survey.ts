@@ -1,5 +1,6 @@
 // Samples the steps of a story that decide its layout.
 
+import { checkOf } from '../../../analysis/clients/history-check.js';
 import { markersOf } from '../../../analysis/events/marker-feed.js';
 import { reveals, targetsOf } from '../../../scenario/presentation/highlight.js';
 import { endOf, momentAt, type Story, startOf } from '../../../scenario/presentation/story.js';
@@ -22,7 +23,7 @@ export interface Sample extends Facts {
   entries: EntryText[];
 }
 
-const surveys = new WeakMap<Story, { run: unknown; byKey: Map<string, Sample[]> }>();
+const surveys = new WeakMap<Story, { run: unknown; check: unknown; byKey: Map<string, Sample[]> }>();
 
 /** The steps of a story that decide its layout, in order. Empty if the run does not have the story's steps. */
 export function surveyOf(scene: RowsScene): Sample[] {
@@ -35,8 +36,9 @@ export function surveyOf(scene: RowsScene): Sample[] {
   const standing = [...targetsOf(highlight, 'detail').filter(({ name }) => !reveals(ofCaptions, name)), ...hidden];
   const key = JSON.stringify([t.tag, standing, servers.map(({ id }) => t.serverName(id))]);
   const known = surveys.get(story);
-  const byKey = known?.run === run ? known.byKey : new Map<string, Sample[]>();
-  surveys.set(story, { run, byKey });
+  const check = checkOf(run);
+  const byKey = known?.run === run && known.check === check ? known.byKey : new Map<string, Sample[]>();
+  surveys.set(story, { run, check, byKey });
   if (!byKey.has(key)) {
     const stops = story.stops.map((stop) => ({ step: stop.step, own: highlightOf(run, stop), isStop: true }));
     const { rest } = story;

@@ -5,7 +5,7 @@ import { hasClient } from '../../../scenario/presentation/highlight.js';
 import { abridged } from '../../../ui/graphics/abridge.js';
 import { n } from '../../../ui/graphics/marks.js';
 import type { Colour } from '../../../ui/graphics/palette.js';
-import { staleColour } from '../../shared/clients/colours.js';
+import { findingColour } from '../../shared/clients/colours.js';
 import { answerOf, clientsShown, requestOf, wholeValueOf } from '../facts/clients.js';
 import { earlierValues } from '../facts/state.js';
 import {
@@ -72,7 +72,7 @@ function paintLane(canvas: Canvas, layout: StepLayout, name: string, y: number):
   const isCurrent = client !== undefined && !earlier.includes(client);
   const tiedServer = client && client === tied ? client.server : null;
   if (tiedServer && content.ids.includes(tiedServer)) {
-    const colour = client?.stale ? staleColour(client.isAllowed) : 'accent';
+    const colour = client?.finding ? findingColour(client.finding) : 'accent';
     paintRequestArrow(canvas, layout, { server: tiedServer, laneY: y, colour });
     paintIcon(canvas, x, y, { fill: colour });
   } else paintIcon(canvas, x, y, { fill: 'muted', fillOpacity: isCurrent ? 1 : IDLE_OPACITY });
@@ -124,8 +124,8 @@ function paintAnswer(canvas: Canvas, { plan, facts, requests }: StepLayout, clie
   paintRemark(canvas, plan.view, client, { x: answerX + px, right: width, y, isCurrent });
 }
 
-function colourOf({ stale, isAllowed, operation }: ClientFact): Colour {
-  if (stale) return staleColour(isAllowed);
+function colourOf({ finding, operation }: ClientFact): Colour {
+  if (finding) return findingColour(finding);
   if (operation.outcome === 'fail') return 'danger';
   const { outcome, matched } = operation;
   if (outcome === 'unknown') return 'precandidate';

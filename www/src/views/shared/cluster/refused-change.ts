@@ -35,7 +35,7 @@ export function withRefusedChange(
     answer: t.cluster.refused(refusal.data.reason.type),
   };
   const later = clients.filter((client) => client.operation.calledMs > timeMs);
-  return [...later, { operation, server: refusal.server, stale: false }, ...clients.slice(later.length)];
+  return [...later, { operation, server: refusal.server }, ...clients.slice(later.length)];
 }
 
 function textOf(change: Extract<Action, { type: 'changeMembership' }>, { serverName, cluster }: CoreStrings): string {

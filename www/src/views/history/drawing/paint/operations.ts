@@ -121,14 +121,14 @@ function paintOf(canvas: Canvas, { operation, alarm }: Bar, attempt: Attempt): P
 
 /** The arrows to all stale reads. Those from one write share their start, so the shortest is on top and keeps its whole colour. */
 export function paintMissed(canvas: Canvas, bars: readonly Bar[]): void {
-  const reads = bars.filter(({ operation }) => operation.stale).sort((a, b) => b.left - a.left);
+  const reads = bars.filter(({ operation }) => operation.finding).sort((a, b) => b.left - a.left);
   for (const read of reads) paintArrow(canvas, read, bars);
 }
 
 /** An arrow from the end of a write to the stale read that missed it, if both are among `bars`. */
 function paintArrow(canvas: Canvas, read: Bar, bars: readonly Bar[]): void {
-  const { stale, to } = read.operation;
-  const write = stale && bars.find(({ operation }) => operation.view.id === stale.missed.id);
+  const { finding, to } = read.operation;
+  const write = bars.find(({ operation }) => operation.view.id === finding?.missed);
   if (!write || !read.alarm || !canvas.has(to)) return;
   const { barPx, right } = canvas.layout;
   const { length, half } = ARROWHEAD_PX;

@@ -2,7 +2,7 @@
 
 import { abridged } from '../../../../ui/graphics/abridge.js';
 import type { Colour } from '../../../../ui/graphics/palette.js';
-import { staleColour } from '../../../shared/clients/colours.js';
+import { findingColour } from '../../../shared/clients/colours.js';
 import { type Attempt, compare, type Instant, type Operation, ranTwiceBeforeEnd } from '../facts.js';
 import { flatLabelsOf, type Label, labelsOf } from '../labels.js';
 import { outlasts } from './dots.js';
@@ -73,7 +73,7 @@ export function barOf(operation: Operation, y: number, end: Instant, layout: Lay
     const label = to - from < MIN_LABELLED_PX ? -1 : labelsIn(layout, operation, attempt, true).findIndex(fits);
     return { attempt, left: from, right: to, label };
   });
-  const alarm = ranTwiceBeforeEnd(operation) ? 'danger' : operation.stale && staleColour(operation.stale.isAllowed);
+  const alarm = ranTwiceBeforeEnd(operation) ? 'danger' : operation.finding ? findingColour(operation.finding) : null;
   return { operation, y, parts, left, right, limit: layout.right, alarm };
 }
 

@@ -1,9 +1,8 @@
 // Gives each fact of a story its place. A plan is the same at every step.
 
-import type { HistoryCheck } from '../../../../analysis/clients/history-check.js';
+import type { HistoryCheck } from '../../../../analysis/index.js';
 import { hides } from '../../../../scenario/presentation/hide.js';
 import type { Highlight } from '../../../../scenario/presentation/highlight.js';
-import { staleColour } from '../../../shared/clients/colours.js';
 import { compare, type Facts, type Instant, type Operation } from '../facts.js';
 import { type Fault, faultOf } from '../labels.js';
 import { shortenerOf } from '../short-texts.js';
@@ -147,8 +146,6 @@ function planWith(facts: Facts, excerpt: Excerpt, view: View, spacing: Spacing):
     return { name, y: take(height, spacing.row), height, bars };
   });
   const bars = clients.flatMap((client) => client.bars);
-  const broken = bars.find(({ operation }) => operation.view.id === check?.brokenBy);
-  if (broken) broken.alarm ??= staleColour(check?.isAllowed);
 
   take(0, orders.length > 0 ? ROW_GAP_PX : 0);
   const values = orders.map((order) => ({
@@ -161,7 +158,7 @@ function planWith(facts: Facts, excerpt: Excerpt, view: View, spacing: Spacing):
   const wanted = wantedTicks(excerpt, leaders, bars, axisY, spacing);
   const ticks = spacing === LOW ? null : placeTicks(wanted, afterNote, layout);
   const hasVerdict =
-    view.hasVerdict && !hides(highlight, 'legend') && (check || facts.operations.some(({ stale }) => stale));
+    view.hasVerdict && !hides(highlight, 'legend') && (check || facts.operations.some(({ finding }) => finding));
   const verdictY = hasVerdict ? take(HEIGHT.verdict, 0) + HEIGHT.verdict / 2 + 2 : null;
   const places = { flags, leadersTop, leaders, clientsTop, clients, values, axisY, ticks, verdictY };
   return { layout, facts, check, omitted, height: Math.ceil(y), ...places };
