@@ -165,7 +165,7 @@ test('a click goes to the moment under the pointer, and pointing tells the state
   await expect.poll(() => element.locator('[data-details]').getAttribute('data-details')).toBe(String(id));
   await expect
     .poll(() => element.locator('.op-details').textContent())
-    .toMatch(/latest leader S\d, term \d+ · \d+ operations? in progress/);
+    .toMatch(/S\d leads term \d+ · \d+ operations? in progress/);
   await bar.click();
   const { timeMs } = await position(element);
   // The moment shown is that of the last step before it.

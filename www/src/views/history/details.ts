@@ -3,6 +3,7 @@ import { type Finding, isViolation } from '../../analysis/clients/history-check.
 import { type Marker, type OperationView, payloadOf } from '../../analysis/index.js';
 import type { PanelStrings } from '../../i18n/index.js';
 import { withFinding } from '../../ui/request-text.js';
+import type { Instant, Leadership } from './drawing/facts.js';
 import type { ImportedHistory } from './imported.js';
 import { inFull, outcomeOf } from './labels.js';
 import { type Lane, openAt } from './lanes.js';
@@ -23,6 +24,7 @@ export interface DetailsProps {
   recalled: Recalled | null;
   lanes: readonly Lane[];
   markers: readonly Marker[];
+  leaderships: readonly Leadership[] | null;
   imported: ImportedHistory | undefined;
 }
 
@@ -68,14 +70,17 @@ export function details(props: DetailsProps, t: PanelStrings, { seekTime, explai
     </div>`;
 }
 
-/** The last leader, the operations in progress and the last fault at a time. */
-function moment(timeMs: number, { lanes, markers }: DetailsProps, t: PanelStrings): string {
+/** The leaders, the operations in progress and the last fault at a time. */
+function moment(timeMs: number, { lanes, markers, leaderships }: DetailsProps, t: PanelStrings): string {
   const words = t.history;
   const before = markers.filter((marker) => marker.timeMs <= timeMs);
-  const leader = before.findLast(({ kind }) => kind === 'leader');
+  const has = (at?: Instant | null) => Boolean(at && at.timeMs <= timeMs);
+  const leaders = leaderships
+    ?.filter(({ from, to }) => has(from) && !has(to))
+    .map(({ server, term, successor }) => (has(successor?.at) ? words.oldLeader : words.leader)(server, term));
   const fault = before.findLast(({ kind, data }) => kind === 'fault' || (kind === 'action' && !('client' in data)));
   const parts = [
-    leader && leader.server !== null ? words.leader(leader.server, leader.term) : words.noLeader,
+    ...(leaders?.length === 0 ? [words.noLeader] : (leaders ?? [])),
     words.open(openAt(lanes, timeMs)),
     fault ? words.lastFault(t.happened(payloadOf(fault)), fault.timeMs) : '',
   ];

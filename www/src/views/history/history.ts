@@ -271,7 +271,7 @@ export class HistoryView extends WideView {
     return breaks.length > 0 ? breaks.map(({ operation }) => operation) : unplaced(result);
   }
 
-  #detailsProps({ operations, imported, markers, findingOf }: HistoryState): DetailsProps {
+  #detailsProps({ operations, imported, markers, leaderships, findingOf }: HistoryState): DetailsProps {
     const id = this.#hovered ?? this.#active;
     const op = id === null ? undefined : operations[id];
     const moment = this.#cursor ?? op?.calledMs;
@@ -284,6 +284,7 @@ export class HistoryView extends WideView {
       recalled: moment === undefined || imported ? null : this.#past.recall(moment, op),
       lanes: this.#lanes,
       markers,
+      leaderships,
       imported,
     };
   }

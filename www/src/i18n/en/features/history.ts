@@ -37,8 +37,9 @@ export const history = {
   pointAt: (timeMs: number): string => `takes effect at about ${ms(timeMs)}`,
   unplaced: 'fits no legal order',
   moment: (timeMs: number): string => `At ${ms(timeMs)}`,
-  leader: (id: number, term: number): string => `latest leader S${id}, term ${term}`,
-  noLeader: 'no leader elected yet',
+  leader: (id: number, term: number): string => `S${id} leads term ${term}`,
+  oldLeader: (id: number, term: number): string => `S${id} still believes it leads term ${term}`,
+  noLeader: 'no leader',
   open: (operations: number): string => `${count(operations, 'operation')} in progress`,
   lastFault: (text: string, timeMs: number): string => `${text} at ${ms(timeMs)}`,
   held: {

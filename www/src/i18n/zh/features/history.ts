@@ -23,8 +23,9 @@ export const history: PanelWords['history'] = {
   pointAt: (timeMs) => `约在 ${ms(timeMs)}生效`,
   unplaced: '无法排入任何合法顺序',
   moment: (timeMs) => `${ms(timeMs)}时`,
-  leader: (id, term) => `最新的 Leader 是 S${id}，任期 ${term}`,
-  noLeader: '尚未选出 Leader',
+  leader: (id, term) => `S${id} 是任期 ${term} 的 Leader`,
+  oldLeader: (id, term) => `S${id} 仍自认为是任期 ${term} 的 Leader`,
+  noLeader: '没有 Leader',
   open: (operations) => `${operations} 个操作进行中`,
   lastFault: (text, timeMs) => `${text}（发生于 ${ms(timeMs)}）`,
   held: {
