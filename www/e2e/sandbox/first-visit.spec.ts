@@ -73,9 +73,13 @@ test('Write sends the open form whole, and a field that cannot be sent says why'
   await expect(written()).resolves.toEqual(values);
 });
 
-test.for(['write', 'read'])('without a leader, a %s gets one message, which says how to get one', async (name) => {
+test.for(['write', 'read'])('without a leader, a later %s says once how to get one', async (name) => {
   await open(0);
   await expect.poll(text('.narration')).toContain('Press Play');
+  // A run's first action would wait for the election.
+  await element.evaluate(({ cluster }: HTMLElementTagNameMap['raft-playground']) => {
+    cluster?.act({ type: 'setClockRate', server: 1, permille: 1000 });
+  });
   await button(name).click();
   await expect.poll(text('.narration')).toContain('There is no leader yet. Press Play');
   await expect.poll(text('.notice, .ring-client')).toBe('');
