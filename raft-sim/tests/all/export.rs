@@ -482,7 +482,7 @@ fn traces_for_tlc_tell_what_it_does_not_know() {
         let lines = trace.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
         lines.filter(|line| line["tag"] == "trace").map(|line| line["event"].clone()).collect()
     };
-    let trace = events("joint-consensus", "etcd's specification knows no configurations that count before");
+    let trace = events("joint-consensus", "etcd's specification does not model a configuration that takes effect");
     let named = |name: &str| trace.iter().filter(|event| event["name"] == name).collect::<Vec<_>>();
     let changes: Vec<_> = named("ChangeConf").iter().map(|event| event["prop"]["cc"]["changes"].clone()).collect();
     let change = |(action, nid): (&str, &str)| json!({ "action": action, "nid": nid });
@@ -498,7 +498,7 @@ fn traces_for_tlc_tell_what_it_does_not_know() {
     );
     assert!(named("ApplyConfChange").iter().all(|event| event["prop"]["cc"]["newconf"].is_array()));
 
-    let trace = events("install-snapshot", "etcd's specification knows no snapshots");
+    let trace = events("install-snapshot", "etcd's specification does not model a snapshot");
     let of_snapshots: Vec<_> = trace.iter().filter(|event| event["msg"]["type"] == "MsgSnap").collect();
     assert_eq!(of_snapshots[0]["name"], "SendAppendEntriesRequest");
     let (covered, receiver) = (&of_snapshots[0]["msg"]["entries"], &of_snapshots[0]["msg"]["to"]);
@@ -523,7 +523,7 @@ fn is_sound_for_tlc(trace: &str) -> usize {
             continue;
         }
         if line["tag"] == "about" {
-            assert!(line["text"].as_str().unwrap().contains("etcd's specification knows no"), "{line}");
+            assert!(line["text"].as_str().unwrap().contains("etcd's specification does not model"), "{line}");
             return told;
         }
         assert_eq!(line["tag"], "trace");

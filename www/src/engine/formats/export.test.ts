@@ -34,7 +34,7 @@ test('a trace notes the steps that TLC cannot check, and an unknown format is re
   const codeOf = (call: Promise<unknown>) =>
     call.catch((error: unknown) => (error instanceof RaftError ? `${error.code}: ${error.message}` : error));
   expect(await cluster.export('tla')).toMatch(
-    /"text":"event \d+: etcd's specification knows no messages that arrive twice"/,
+    /"text":"event \d+: etcd's specification does not model a message that arrives twice"/,
   );
   // biome-ignore lint/suspicious/noExplicitAny: the whole point is to pass what the types forbid.
   expect(await codeOf(cluster.export('pdf' as any))).toMatch(/trace-json/);
