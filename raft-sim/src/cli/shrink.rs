@@ -15,10 +15,8 @@ use super::{CliResult, names, output};
 const BATCH: u64 = 50;
 
 #[derive(clap::Args)]
-#[command(
-    after_help = "Pass the same --without, --fault-rate and --guided options as to the sweep that found the failure.\n\
-    Exit codes: 0 shrunk, 2 bad input or the seed does not fail."
-)]
+#[command(after_help = "Repeat the --without, --fault-rate, --guided and --outsiders options of the sweep.\n\
+    Exit codes: 0 shrunk, 2 bad input or the seed does not fail.")]
 pub(super) struct Args {
     /// The fault style of the failing trial
     #[arg(long, value_parser = names::styles())]
@@ -40,6 +38,7 @@ pub(super) fn run(args: &Args) -> CliResult {
     let &Args { style, seed, budget, .. } = args;
     let rates = args.trial.fault_rates()?;
     let chaos = Chaos::new(style, seed).with_fault_rates(&rates).guided(args.trial.guided);
+    let chaos = if args.trial.outsiders { chaos.with_permanent_outsiders() } else { chaos };
     output::check(args.out.as_deref())?;
     let mut trial = Trial::of(chaos, &args.trial.without);
     let failure = trial.failure().ok_or_else(|| format!("nothing fails in {} seed {seed}", style.name()))?;

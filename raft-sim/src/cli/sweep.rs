@@ -29,7 +29,6 @@ type Styles = Vec<Style>;
 
 #[derive(clap::Args)]
 #[command(after_help = "Exit codes: 0 all trials passed, 1 a trial failed, 2 bad input or interrupted.")]
-#[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(super) struct Args {
     /// The seeds from A to B - 1
     #[arg(long, value_name = "A..B", value_parser = seeds)]
@@ -58,9 +57,6 @@ pub(super) struct Args {
     /// Count the distinct protocol situations reached, per seed and in total
     #[arg(long)]
     coverage: bool,
-    /// After the faults, keep some servers away and check that they do not disrupt the leader
-    #[arg(long)]
-    outsiders: bool,
     /// Stop at the first failure
     #[arg(long)]
     fail_fast: bool,
@@ -85,6 +81,9 @@ pub(super) struct TrialArgs {
     /// Choose the faults that add most coverage; finds more per seed and takes several times as long
     #[arg(long)]
     pub(super) guided: bool,
+    /// After the faults, keep a minority unreachable and check that it does not disrupt the leader
+    #[arg(long)]
+    pub(super) outsiders: bool,
 }
 
 impl TrialArgs {
@@ -103,7 +102,7 @@ pub(super) fn run(args: &Args) -> CliResult {
         fault_rates: args.trial.fault_rates()?,
         shard: args.shard,
         shrink_runs: if args.shrink { SHRINK_RUNS } else { 0 },
-        outsiders: args.outsiders,
+        outsiders: args.trial.outsiders,
         covers: args.coverage,
         guided: args.trial.guided,
     })?;
