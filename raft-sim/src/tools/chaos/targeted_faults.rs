@@ -39,7 +39,8 @@ pub enum FaultTrigger {
     Stale,
     /// An acknowledgement that lets the leader commit is in flight.
     Acknowledged,
-    /// A message from an earlier term is held.
+    /// A message from an earlier term is held. This is the only trigger that was designed for one injected bug,
+    /// `revived-ack`.
     Revived,
 }
 

@@ -1,5 +1,5 @@
 //! Every rule that protects safety is missed by an exhaustive search: it finds the shortest way to a broken invariant, and
-//! nothing while the rule is on. `cargo test -p raft-sim --test all explorer -- --nocapture` prints the table of `docs/reference/explorer.md`.
+//! nothing while the rule is on. `cargo test -p raft-sim --test all explorer -- --nocapture` prints the counts for `docs/reference/explorer.md`.
 //!
 //! Each safety row must give the same violation after the same number of steps with all four combinations of the two
 //! reductions.
