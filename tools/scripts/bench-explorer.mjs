@@ -7,6 +7,9 @@
 //   cargo install stateright --version =0.31.0 --locked --example raft --root target/peer
 //   node tools/scripts/bench-explorer.mjs target/peer/bin/raft
 //
+// The peer uses every core, models no snapshots, reads or membership changes, checks four properties, and does not merge symmetric
+// states. So speed and bytes per state can be compared, but not the numbers of states.
+//
 // Runs take turns, round by round. CPU time and memory are read from /proc while a program runs, so this needs Linux. To look
 // takes time, too: runs that are compared by the clock are left alone.
 

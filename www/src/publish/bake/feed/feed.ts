@@ -60,7 +60,12 @@ export async function bakeFeed(path: string, bytes: Uint8Array, site: FeedSite, 
 const leftAsItWas = (subject: string, error: unknown): string =>
   `${subject} is left as it was, because ${Object(error).message}`;
 
-/** A post or a block that cannot be baked gets a warning, and the rest of the feed is still baked. */
+/**
+ * A post or a block that cannot be baked gets a warning, and the rest of the feed is still baked.
+ *
+ * Each image is drawn from the figure in the page, because generators damage the feed's copy of a block: Hexo removes its line
+ * breaks, and Astro's recipe for feeds removes its language.
+ */
 async function replaceBlocks(feed: Feed, text: string, path: string, site: FeedSite, cache: ImageCache) {
   const [edits, images, earlier, warnings]: [Edit[], Image[], string[], string[]] = [[], [], [], []];
   const { folder, postOf } = addressesOf(feed, path, site);
