@@ -9,6 +9,7 @@ const prefixed = (prefix: string) => BLOCK.replace(/^/gm, prefix);
 
 test.each([
   ['front matter', `---\ntitle: A\n---\n${BLOCK}`, 4],
+  ['front matter that ends with dots, and a later rule', `---\ntitle: A\n...\n${BLOCK}\n\n---`, 4],
   ['CRLF', `A\n\n${BLOCK}`.replaceAll('\n', '\r\n'), 3],
   ['tildes', BLOCK.replaceAll('`', '~'), 1],
   ['options', BLOCK.replace('raft', 'raft title="A"'), 1],

@@ -85,7 +85,9 @@ function frontMatterLength(lines: string[]): number {
   const delimiter = lines[0]?.trimEnd();
   if (delimiter !== '---' && delimiter !== '+++') return 0;
   const first = lines.find((line, at) => at > 0 && !/^\s*(#|$)/.test(line)) ?? '';
-  return FIELD.test(first) ? lines.findIndex((line, at) => at > 0 && line.trimEnd() === delimiter) + 1 : 0;
+  // Pandoc and Jekyll also take the end of a YAML document.
+  const ends = delimiter === '---' ? [delimiter, '...'] : [delimiter];
+  return FIELD.test(first) ? lines.findIndex((line, at) => at > 0 && ends.includes(line.trimEnd())) + 1 : 0;
 }
 
 function isBeforeItem(tokens: Token[], at: number): boolean {
