@@ -31,6 +31,7 @@ describe('a block becomes a paragraph, and all else renders as before', () => {
 
   test.each([
     ['between lines of text', `A\n${BLOCK}\nB`],
+    ['after a line of text that looks like a list marker', `Published in\n2014.\n${BLOCK}`],
     ['before a rule', `${BLOCK}\n---\nB`],
     ['before a list that starts at 2', `${BLOCK}\n2. B`],
     ['before indented code', `${BLOCK}\n    B`],

@@ -16,8 +16,6 @@ export interface DrawnBlock {
   images: PostImage[];
 }
 
-/** A line that has at most the markers of quotes and of empty list items. */
-const WITHOUT_TEXT = /^[ \t>]*(([-+*]|\d+[.)])([ \t][ \t>]*|$))*$/;
 const BLANK = /^[ \t>]*$/;
 /** What Markdown, its extensions for tables, footnotes and maths, HTML, MDX or a template language would interpret. */
 const SPECIAL = /[\\`*_~[\]<>&"|$^{}]/g;
@@ -31,15 +29,14 @@ export function withPictures(post: string, drawn: DrawnBlock[], note: string): s
   const copy = [...lines];
   for (const [at, { block, images }] of drawn.entries()) {
     if (!block.extent) throw new Error('only a fenced block can be replaced');
-    const { lastLine, prefix, endsItem } = block.extent;
+    const { lastLine, prefix, startsItem, endsItem } = block.extent;
     const [first, last] = [block.fence - 1, lastLine - 1];
     const newline = endOf(lines[first]) || endOf(lines[0]) || '\n';
     const indent = continuationOf(prefix);
     const blankLine = indent.trimEnd();
 
     // A fence needs no blank line around it. An image does, or it would join the paragraph before it, and take in the line after it.
-    const startsItem = !BLANK.test(prefix);
-    const followsText = !startsItem && !WITHOUT_TEXT.test(textOf(lines[first - 1]));
+    const followsText = !startsItem && !BLANK.test(textOf(lines[first - 1]));
     const precedesText = !endsItem && !BLANK.test(textOf(lines[last + 1]));
     const content = [...(at === 0 ? [note] : []), ...images.map(markupOf).join('\n\n').split('\n')];
     const written = [

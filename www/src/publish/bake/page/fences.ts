@@ -18,6 +18,8 @@ export interface Extent {
   lastLine: number;
   /** The indentation and the markers of quotes and list items that put a paragraph on the line of the opening fence. */
   prefix: string;
+  /** Whether it is the first thing in a list item. */
+  startsItem: boolean;
   /** Whether the next item of a list that holds the block follows it. */
   endsItem: boolean;
 }
@@ -72,7 +74,8 @@ export function fencesIn(markdown: string, isMdx: boolean): { fences: Fence[]; s
       // Outside MDX, a paragraph that is indented as far as a fence in a tag would be code.
       const indent = !isMdx && written.trim() === '' ? meta?.containerIndent : undefined;
       const prefix = typeof indent === 'number' ? ' '.repeat(indent) : written;
-      const extent = { lastLine: map[1], prefix, endsItem: isBeforeItem(tokens, at) };
+      const startsItem = isAfterMarker(tokens, at);
+      const extent = { lastLine: map[1], prefix, startsItem, endsItem: isBeforeItem(tokens, at) };
       fences.push({ line, info: info.trim(), text: content.trimEnd(), extent });
     } else if (OTHER_INFO.test(info)) skipped.push({ line, advice: 'start it with the line ```raft' });
     lines.fill('', ...map);
@@ -88,6 +91,12 @@ function frontMatterLength(lines: string[]): number {
   // Pandoc and Jekyll also take the end of a YAML document.
   const ends = delimiter === '---' ? [delimiter, '...'] : [delimiter];
   return FIELD.test(first) ? lines.findIndex((line, at) => at > 0 && ends.includes(line.trimEnd())) + 1 : 0;
+}
+
+function isAfterMarker(tokens: Token[], at: number): boolean {
+  let previous = at - 1;
+  while (tokens[previous]?.type === 'blockquote_open') previous--;
+  return tokens[previous]?.type === 'list_item_open';
 }
 
 function isBeforeItem(tokens: Token[], at: number): boolean {
