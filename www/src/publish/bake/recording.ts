@@ -53,19 +53,21 @@ export async function ownRuns(attributes: Attributes, addresses: Addresses): Pro
     const { highlight: _, ...plain } = attributes;
     return runsIn(await record({ ...plain, show: 'ring logs caption' }, addresses, MAX_BUILT_IN_STEPS));
   }
-  const read = (address: string) => {
-    const bytes = address.startsWith(DATA_URL)
-      ? Buffer.from(address.slice(DATA_URL.length), 'base64')
-      : addresses.read(address);
-    if (!bytes) throw new NeedsEngine(`${address} is not a file of this site`);
-    return decodeText(bytes[0] === GZIP_MAGIC ? gunzipSync(bytes) : bytes);
-  };
-  const runs = runsIn(read(url));
-  const text = script ?? (src === undefined || src.startsWith('#') ? src : read(src));
+  const runs = runsIn(readFile(url, addresses));
+  const text = script ?? (src === undefined || src.startsWith('#') ? src : readFile(src, addresses));
   const isCurrent = [text, scenario, servers, preset].some((given) => given !== undefined)
     ? runs[0].figure?.source === sourceKey({ ...source, text })
     : seed === undefined && attributes.rule === undefined;
   if (!isCurrent || ('compare' in attributes && runs.length < 2))
     throw new NeedsEngine('its recording was made from another text or with other attributes');
   return runs;
+}
+
+/** The text at an address, which may be gzipped. It throws `NeedsEngine` if the site has no such file. */
+export function readFile(address: string, addresses: Addresses): string {
+  const bytes = address.startsWith(DATA_URL)
+    ? Buffer.from(address.slice(DATA_URL.length), 'base64')
+    : addresses.read(address);
+  if (!bytes) throw new NeedsEngine(`${address} is not a file of this site`);
+  return decodeText(bytes[0] === GZIP_MAGIC ? gunzipSync(bytes) : bytes);
 }

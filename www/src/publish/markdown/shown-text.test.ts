@@ -5,7 +5,7 @@ import { displayOf } from '../../scenario/presentation/display.js';
 import { openSource } from '../../store/sources/source.js';
 import { escapeMarkup } from '../../util/escape.js';
 import { type PagePlan, planPage } from '../bake/index.js';
-import { recordFigure } from '../record-figure.js';
+import { recordFigure, toDataUrl } from '../record-figure.js';
 import { record } from './recorder.js';
 
 /** Its current branch writes `shown`, and its other one `secret`. */
@@ -65,6 +65,7 @@ test.for<[string, (link: string) => string]>([
   ['a child script', (link) => element('show="ring"', `<script type="text/raft">\n${link}\n</script>`)],
   ['src, on the engine', (link) => element(`show="metrics" src="${link}"`)],
   ['src, with small controls', (link) => element(`controls="mini" src="${link}"`)],
+  ['src, beside a recorded run', (link) => element(`show="ring" recorded="own.json" src="${link}"`)],
   ['source, without show', (link) => element(`source="${link}"`)],
 ])('a link with another branch is refused in %s', async ([, pageOf]) => {
   using run = await branchedRun();
@@ -103,9 +104,16 @@ test('a recorded run in which an earlier release kept all branches is refused', 
   expect(errorsOf(await plan(page, JSON.stringify(recorded)))).toEqual([]);
   recorded.figure.recording = { ...JSON.parse(run.save()), scenario: undefined };
   await expectRemedyToWork(() => page, JSON.stringify(recorded), 'the whole content of run.json');
+
+  for (const address of ['run.json', await toDataUrl(JSON.stringify(recorded))]) {
+    const [error] = errorsOf(await plan(element(`recorded="${address}"`), JSON.stringify(recorded)));
+    const [advice, link] = error?.message.split('\n') ?? [];
+    expect(advice).toContain('remove its attribute "recorded" and the file that it names, and set "src" to the line');
+    expect(await valuesIn(link)).toEqual(['shown']);
+  }
 });
 
-test.for(['controls="full"', 'data-no-bake', 'challenge="a"', 'recorded="own.json"'])(
+test.for(['controls="full"', 'data-no-bake', 'challenge="a"', 'data-no-bake recorded="own.json"'])(
   'an element with %s may have branches',
   async (attribute) => {
     using run = await branchedRun();

@@ -18,18 +18,18 @@ export async function shownText(text: string): Promise<string> {
 
 /**
  * Throws if a link or a recording has several branches. It is for a text that a site generator has read, and may have copied to a search
- * index, a description or a feed. `file` is the figure's `src`, if the text is that of its file.
+ * index, a description or a feed. If the text is that of a file, `remedy` says where the link goes.
  */
-export async function refuseOtherBranches(text: string, file?: string): Promise<void> {
+export async function refuseOtherBranches(text: string, remedy?: string): Promise<void> {
   // Whatever plays a damaged file reports it.
-  using run = await (file === undefined ? openBranched(text) : openBranched(text).catch(() => undefined));
+  using run = await (remedy === undefined ? openBranched(text) : openBranched(text).catch(() => undefined));
   if (!run) return;
   const link = await shownLink(run);
-  const replaced = file === undefined ? `its ${isLink(text) ? 'link' : 'recording'}` : `the whole content of ${file}`;
+  const action = remedy ?? `replace its ${isLink(text) ? 'link' : 'recording'} with`;
   throw new RaftError(
     'invalidScenario',
     `this figure plays one of the ${run.branches().length} branches of its run, but the site would publish them all. ` +
-      `In your sources, replace ${replaced} with the line below, which has only the played branch. Then build the site again.\n` +
+      `In your sources, ${action} the line below, which has only the played branch. Then build the site again.\n` +
       (link.length <= MAX_HASH ? link : shownRecording(run)),
   );
 }
