@@ -56,7 +56,18 @@ test('in Chinese', async () => {
 test('without names, a configuration is called after the entry that gave it its voters', async () => {
   const drawings = await drawAll(TWO_CHANGES.replace(/ giving C.|initial configuration C0\n/g, ''));
   const [u, v] = ['uses “voter u”', 'uses “voter v”'];
-  expect(usedIn(drawings[4] as RowsDrawing)).toEqual([u, 'uses initial voters', v, v, u, v]);
+  expect(usedIn(drawings[4] as RowsDrawing)).toEqual([u, 'uses the initial voters', v, v, u, v]);
+  expect(drawings[4]?.alternative).toContain(
+    '{a, b, u} of the configuration “voter u” and {c, d, v} of the configuration “voter v”',
+  );
+});
+
+test.for([
+  ['en', '{S2, S3} of the initial configuration and {S1} of a configuration with 1 voter'],
+  ['zh', '{S2, S3}（初始配置）与 {S1}（有 1 个投票成员的配置）'],
+] as const)('in %s, a configuration without a label is not called by the set of its majority', async ([tag, said]) => {
+  const text = 'servers 3; elect S1; write x = 1; isolate S1; force S1; restart S1; elect S1; elect S2; > Two.';
+  expect(Array.from(stepsOf(await open(text, tag)), (scene) => draw(scene, 658).alternative)[0]).toContain(said);
 });
 
 test('a story whose captions each have one configuration in force has one column, without a title', async () => {

@@ -112,8 +112,8 @@ export function comparedQuorumTexts(facts: Facts, content: Content, t: CoreStrin
 
 /** The sentence about two configurations with disjoint majorities, if there are such. */
 export function disjointTexts({ configurations, needsMajority }: Facts, t: CoreStrings): string[] {
-  const [first, second] = configurations.flatMap(({ phrase, disjointMajority }) =>
-    disjointMajority ? { phrase, majority: `{${disjointMajority.map((id) => t.serverName(id)).join(', ')}}` } : [],
+  const [first, second] = configurations.flatMap(({ noun, disjointMajority }) =>
+    disjointMajority ? { noun, majority: `{${disjointMajority.map((id) => t.serverName(id)).join(', ')}}` } : [],
   );
   return first && second ? [wordsOf(t).disjoint(first, second, needsMajority)] : [];
 }
