@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { draw, drawAll, open, stepsOf, textsOf } from '../../testing/rows-drawings.js';
 import { TWO_CHANGES } from '../../testing/two-changes.js';
 import { lostCommits } from '../analysis/logs/lost-commits.js';
+import { keyTexts } from '../scenario/presentation/configuration-names.js';
 import { parseHighlight } from '../scenario/presentation/highlight.js';
 import { measure } from '../ui/graphics/text.js';
 import { clearOfQuorums } from '../views/ring/labels/spots.js';
@@ -68,6 +69,18 @@ test.for([
 ] as const)('in %s, a configuration without a label is not called by the set of its majority', async ([tag, said]) => {
   const text = 'servers 3; elect S1; write x = 1; isolate S1; force S1; restart S1; elect S1; elect S2; > Two.';
   expect(Array.from(stepsOf(await open(text, tag)), (scene) => draw(scene, 658).alternative)[0]).toContain(said);
+});
+
+test.for([
+  ['end 1', ['C0']],
+  ['end 2', ['C0', 'C1']],
+  ['end 3', ['C0', 'C1', 'C12', 'C2']],
+  ['', ['C0', 'C1', 'C12', 'C2', 'Cf']],
+] as const)('with "%s", the key lists only the names given by then', async ([end, names]) => {
+  const { t } = await open(
+    `servers a b c; initial configuration C0; ${end}; elect a; > One.; add d giving C1; > Two.; change a d via C12 giving C2 nowait; > Three.; wait 1s; write x = 1; force a giving Cf; > Four.`,
+  );
+  expect(keyTexts(t).flatMap((text) => /^(\w+) =/.exec(text)?.[1] ?? [])).toEqual(names);
 });
 
 test('a story whose captions each have one configuration in force has one column, without a title', async () => {

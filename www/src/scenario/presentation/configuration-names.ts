@@ -7,7 +7,8 @@ import {
   type StoredConfiguration,
   storedConfigurations,
 } from '../../analysis/cluster/configurations.js';
-import type { Run, RunState } from '../../engine/run.js';
+import type { EventView } from '../../analysis/index.js';
+import { atHead, type Run, type RunState } from '../../engine/run.js';
 import { shorten } from '../../util/shorten.js';
 import { displayOf, type NamedConfiguration, type Position } from './display.js';
 
@@ -105,14 +106,36 @@ export interface KeyItem {
 type KeyStrings = Naming &
   ServerNames & { logs: { namedVoters: string; withLearners(voters: string, learners: string): string } };
 
+/** The names that a script gives only after its figure's end. The run keeps them, because the Sandbox plays the whole script. */
+const afterEnd = new WeakSet<NamedConfiguration>();
+
+/** Leaves the names that a run's script gives after this step out of the key. `null` lists them all. */
+export function endKeyAt(run: Run, lastStep: number | null): void {
+  const all = displayOf(run).configurations ?? [];
+  for (const one of all) afterEnd.delete(one);
+  if (lastStep === null || all.length === 0) return;
+  const head = atHead(run);
+  const changes = head.lastEvents({ kinds: ['configurationChanged', 'forced'], limit: head.frame().header.events });
+  const termAt = ({ step, server }: EventView) => run.at(step).frame().servers[Number(server) - 1]?.term ?? 0;
+  for (const one of all) {
+    const positions = [...one.at, ...(one.ends ?? [])];
+    // An entry of an earlier term may have had the same index.
+    const first = changes.findLast((event) =>
+      positions.some(([index, term]) => index > 0 && index === Object(event.data).index && term <= termAt(event)),
+    );
+    if (first && first.step > lastStep) afterEnd.add(one);
+  }
+}
+
 /** What the key says about each name, in the order of the story. It is the same at every step, so its height never changes. */
 export function configurationKey(t: KeyStrings): KeyItem[] {
   const all = t.namedConfigurations();
   const votersOf = (one: Configuration) => voterSets(one, (ids) => setOf(ids, t));
-  return all.map((one) => {
+  const listed = all.filter((one) => !afterEnd.has(one));
+  return listed.map((one) => {
     const voters = votersOf(one);
     const needsLearners =
-      one.learners.length > 0 && all.some((other) => votersOf(other) === voters && !hasSameMembers(other, one));
+      one.learners.length > 0 && listed.some((other) => votersOf(other) === voters && !hasSameMembers(other, one));
     const members = needsLearners ? t.logs.withLearners(voters, setOf(one.learners, t)) : voters;
     return { name: shownName(one, all), members };
   });

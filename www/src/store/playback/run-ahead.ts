@@ -6,6 +6,7 @@ import { withoutPlace } from '../../engine/failure.js';
 import { type FrameMessage, MESSAGE_KIND } from '../../engine/frame.js';
 import { can, type Run } from '../../engine/run.js';
 import { findGivenLogs } from '../../scenario/given-logs.js';
+import { endKeyAt } from '../../scenario/presentation/configuration-names.js';
 import { displayOf } from '../../scenario/presentation/display.js';
 import { checkViews, type FigureOptions, viewsIn } from '../../scenario/presentation/figure.js';
 import {
@@ -70,6 +71,8 @@ export function runAhead(run: Run, figure: FigureOptions): Story | null {
     if (end === null) throw unknownMoment(String(start), `${Math.floor(last.timeMs)}ms`);
     throw pageError('endBeforeStart', { end: String(end), start: String(start) });
   }
+  // Compared runs share one key, and at one time they may be at different lines.
+  endKeyAt(run, end === null || (compare && timeIn(end) !== undefined) ? null : last.step);
   const story = buildStory(paced, run.frame().header.branch, moments, first, last);
   if (viewsIn(show).includes('storyboard')) checkColumns(story.stops);
   // A sequence diagram grows with the run, so it has the most to show at the end.
