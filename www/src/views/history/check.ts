@@ -5,6 +5,7 @@ import type { RunWith } from '../../engine/run.js';
 import { failureOf } from '../../store/failure.js';
 import { checkRecording } from '../../store/queries/consistency-check.js';
 import type { CheckProgress, Hooks } from '../../workshop.js';
+import { isSame } from './feed.js';
 import type { CheckedHistory, CheckState } from './state.js';
 
 /** A consistency check that runs in the worker, and its latest result. */
@@ -39,10 +40,19 @@ export class Check {
     this.#set(this.#previous);
   }
 
-  /** Drops the verdicts that are not about these operations. Only a violation of linearizability is true of every longer history. */
+  /**
+   * Drops the verdicts that are not about these operations of the checked branch. Only a violation of linearizability is true of
+   * every longer history.
+   */
   keepIfAbout(operations: readonly OperationView[]): void {
     const { state } = this;
     if (state.status !== 'checked' || state.outdated || state.of?.operations === operations) return;
+    const { of } = state;
+    // After a visit to another branch, the same operations have been read again.
+    if (of?.operations.length === operations.length && operations.every((one, id) => isSame(of.operations[id], one))) {
+      this.state = { ...state, of: { ...of, operations } };
+      return;
+    }
     const [strongest] = state.report.levels;
     const levels = strongest?.verdict === 'violated' ? [strongest] : [];
     this.state = { ...state, report: { ...state.report, levels }, outdated: strongest?.verdict ?? 'exhausted' };

@@ -77,6 +77,6 @@ export function operationOf(view: OperationView, cluster?: ClusterReader): Opera
   return { view, from, to, attempts };
 }
 
-function isSame(known: OperationView | undefined, { outcome, returnedMs, server }: OperationView): boolean {
+export function isSame(known: OperationView | undefined, { outcome, returnedMs, server }: OperationView): boolean {
   return known?.outcome === outcome && known.returnedMs === returnedMs && known.server === server;
 }

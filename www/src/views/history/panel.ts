@@ -124,7 +124,7 @@ class HistoryPanel implements RunPanel, Resumable {
     const { branch, timeMs, endTimeMs } = run.frame().header;
     const { operations, cluster } = this.#feed.read(run);
     const findingIn = (view: OperationView) => findingOf(view, operations, run);
-    this.#runCheck.keepIfAbout(operations);
+    if (branch === this.#checkedBranch) this.#runCheck.keepIfAbout(operations);
     this.#view.update({
       operations,
       operationOf: (view) => ({ ...operationOf(view, cluster), finding: findingIn(view) }),

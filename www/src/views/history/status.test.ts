@@ -22,6 +22,17 @@ test.each([
   expect(verdicts()).toEqual(left);
 });
 
+test('a verdict stays when its operations are read again, and goes when one of them gets its answer', async () => {
+  const pending = { id: 0, outcome: null, returnedMs: null, server: 1 } as OperationView;
+  const check = new Check(() => {});
+  check.start(async () => ({ levels: [{ verdict: 'holds' }] }) as HistoryReport, { step: 7, operations: [pending] });
+  await expect.poll(() => check.state.status).toBe('checked');
+  check.keepIfAbout([{ ...pending }]);
+  expect(check.state).not.toHaveProperty('outdated');
+  check.keepIfAbout([{ ...pending, outcome: 'ok', returnedMs: 5 }]);
+  expect(check.state).toHaveProperty('outdated', 'holds');
+});
+
 test('the sentence about the dots promises no numbers, because a narrow bar has none', () => {
   for (const { dots } of [en, zh]) expect(dots).not.toMatch(/number|编号/);
 });
