@@ -115,7 +115,7 @@ export function withPresentSizes(chart: Chart, atMs: number, present: () => Metr
       series.find(({ name, server }) => name === line.name && server === line.server)?.points.at(-1)?.[1] ?? 0;
     return { ...line, points: line.points.map(([time, value]) => [time, time === atMs ? now : value]) };
   });
-  return { ...chart, lines, most: topOf(lines) };
+  return { ...chart, lines, most: Math.max(chart.most, topOf(lines)) };
 }
 
 /** The top of a scale that holds the lines. */

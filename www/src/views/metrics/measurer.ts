@@ -2,6 +2,7 @@ import { isSpare, type MetricsReport } from '../../analysis/index.js';
 import type { ClusterState } from '../../engine/cluster.js';
 import type { BranchView, Cluster } from '../../engine.js';
 import type { Notes, Resumable } from '../../store/panel-state.js';
+import { windowOf } from './charts.js';
 import type { MetricsState, Overlay } from './metrics.js';
 import { type MetricsNotes, metricsNotes, type Pin } from './metrics-notes.js';
 
@@ -31,6 +32,7 @@ export class Measurer implements Resumable {
   #other: Measured | null = null;
   #present: Measured | null = null;
   #notBefore = 0;
+  #presentNotBefore = 0;
   #overlay = '';
   #windowMs = 0;
 
@@ -60,13 +62,14 @@ export class Measurer implements Resumable {
       const end = performance.now();
       this.#notBefore = end + Math.max(MIN_INTERVAL_MS, (end - start) * BACKOFF);
     }
+    const { report } = this.#own;
     const overlay = pin ?? this.#otherBranch(cluster, branches, this.#own.windowMs);
     return {
-      report: this.#own.report,
+      report,
       windowMs: this.#windowMs,
       windows: WINDOWS_MS,
       timeMs,
-      present: playing || step === headStep ? null : () => this.#upToNow(cluster, windowMs),
+      present: step === headStep ? null : () => this.#upToNow(cluster, report, playing),
       overlay,
       chosen: overlay ? this.#overlay : '',
       sources: [
@@ -130,10 +133,22 @@ export class Measurer implements Resumable {
     if (this.#overlay.startsWith('branch:')) this.#overlay = '';
   }
 
-  #upToNow(cluster: Cluster, windowMs: number): MetricsReport {
-    const { branch, step } = cluster.frame().header;
-    if (this.#present?.branch !== branch || !isCurrent(this.#present, step, windowMs))
-      this.#present = { branch, headStep: step, windowMs, report: measure(cluster, windowMs) };
+  /** During playback, the result may end a little before the present, but not before the present window of `whole` begins. */
+  #upToNow(cluster: Cluster, whole: MetricsReport, playing: boolean): MetricsReport {
+    const { branch, step, timeMs } = cluster.frame().header;
+    const { windowMs } = whole;
+    const start = performance.now();
+    const known = this.#present;
+    if (known?.branch === branch && known.windowMs === windowMs) {
+      if (known.headStep === step) return known.report;
+      if (playing && known.headStep < step && start < this.#presentNotBefore) {
+        const fromMs = windowOf(timeMs, windowMs, whole.spanMs);
+        return known.report.spanMs >= fromMs ? known.report : before(whole, fromMs);
+      }
+    }
+    this.#present = { branch, headStep: step, windowMs, report: measure(cluster, windowMs) };
+    const end = performance.now();
+    this.#presentNotBefore = end + (end - start) * BACKOFF;
     return this.#present.report;
   }
 
@@ -151,6 +166,12 @@ export class Measurer implements Resumable {
 
 function isCurrent(measured: Measured, headStep: number, windowMs: number): boolean {
   return measured.headStep === headStep && measured.windowMs === windowMs;
+}
+
+/** The windows that end by this time. */
+function before(report: MetricsReport, timeMs: number): MetricsReport {
+  const series = report.series.map((one) => ({ ...one, points: one.points.filter(([time]) => time < timeMs) }));
+  return { ...report, series };
 }
 
 /** The metrics up to a step, without the spare servers. */

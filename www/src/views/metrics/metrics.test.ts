@@ -2,12 +2,14 @@
 
 import { scaleLinear } from 'd3-scale';
 import { expect, test } from 'vitest';
+import { openCluster } from '../../../testing/open-cluster.js';
 import type { MetricsReport } from '../../analysis/index.js';
 import { loadStrings, withPanelWords } from '../../i18n/index.js';
 import { toSvg } from '../../ui/graphics/write.js';
 import { charts, valueAt, windowOf, withPresentSizes } from './charts.js';
 import { csv } from './csv.js';
 import { figure } from './figure.js';
+import { Measurer } from './measurer.js';
 import { stringsOf } from './strings.js';
 import { trace } from './trace.js';
 
@@ -68,6 +70,23 @@ test("the present window has a server's present size, and a chart without sizes 
   expect(log?.most).toBeGreaterThanOrEqual(50);
   const rates = charts(REPORT, null, en).busy.filter(({ id }) => id === 'throughput');
   expect(rates.map((chart) => withPresentSizes(chart, 100, expect.unreachable))).toEqual(rates);
+});
+
+test('during playback, a size is not taken from later in its window', async () => {
+  using run = await openCluster({ servers: 3, seed: 1 });
+  run.advance(1_000);
+  const { step } = run.frame().header;
+  run.client('a').put('x', '1');
+  run.advance(4_000);
+  const measurer = new Measurer(() => {});
+  measurer.window(2_000);
+  const entriesIn = (report?: MetricsReport) =>
+    report?.series.find(({ name }) => name === 'logEntries')?.points.at(-1)?.[1];
+  const playedAt = (at: number) => {
+    run.seek(at);
+    return entriesIn(measurer.read(run, [], true).present?.());
+  };
+  expect([step, run.stepAt(3_000), step].map(playedAt)).toEqual([1, 2, 1]);
 });
 
 test('every moment belongs to a window, the last one too', () => {

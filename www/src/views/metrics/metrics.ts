@@ -30,7 +30,7 @@ export interface MetricsState {
   windowMs: number;
   windows: readonly number[];
   timeMs: number;
-  /** Measures the run up to the present. `null` if `report` ends there, and during playback, for which that is too slow. */
+  /** Measures the run up to the present. `null` if `report` ends there. */
   present: (() => MetricsReport) | null;
   overlay: Overlay | null;
   /** The id of the overlay; empty if there is none. */
