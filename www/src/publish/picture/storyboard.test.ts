@@ -104,7 +104,11 @@ describe('the drawing', () => {
     const lines = FAILOVER.replace('> A link', 'note S2 a witness\nhighlight copies\n> A link');
     const { texts, remarks, columns } = await draw(`start 2\nend 3\nhide legend\n${lines}`);
     expect(columns.map(({ number }) => number)).toEqual([2, 3]);
-    expect(remarks[0]).toEqual(['S2: a witness', 'S1–S3 cut', expect.stringMatching(/^Copies of entry 2/)]);
+    expect(remarks[0]).toEqual([
+      'S2: a witness',
+      'S1–S3 cut',
+      'Entry 2 of term 1 has 3 copies (S1, S2, S3; 2 needed). Committed',
+    ]);
     expect(texts).not.toContain('Follower');
   });
 

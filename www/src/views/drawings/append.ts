@@ -42,6 +42,8 @@ const en = {
   none: 'no entry',
   has: (name: string, index: number, term: number | null) =>
     term === null ? `${name} has no entry ${index}.` : `Entry ${index} of ${name} has term ${term}.`,
+  remark: (sender: string, receiver: string, fields: string[], has: string) =>
+    `An AppendEntries from ${sender} to ${receiver} has ${fields.join(' and ')}. ${has}`,
 };
 
 const zh: typeof en = {
@@ -52,6 +54,8 @@ const zh: typeof en = {
   none: '没有条目',
   has: (name, index, term) =>
     term === null ? `${name} 没有条目 ${index}。` : `${name} 的条目 ${index} 属于任期 ${term}。`,
+  remark: (sender, receiver, fields, has) =>
+    `${sender} 发给 ${receiver} 的 AppendEntries 中，${fields.join('，')}。${has}`,
 };
 
 export const drawing: DrawingKind<AppendFacts> = {
@@ -68,6 +72,7 @@ export const drawing: DrawingKind<AppendFacts> = {
     return {
       title: w.title,
       text: `${sender} → ${receiver}: ${[...fields, carries].join(', ')}. ${w.has(receiver, index, followerTerm)}`,
+      remark: w.remark(sender, receiver, fields, w.has(receiver, index, followerTerm)),
       body: html`
         <div class="append-check">
           ${serverDot(t, leader, 'leader')}<span class="note">→</span>${serverDot(t, follower)}

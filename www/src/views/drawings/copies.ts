@@ -190,6 +190,10 @@ const en = {
   owner: (name: string, leads: number | null) => (leads ? `on ${name}, leader of term ${leads}` : `on ${name}`),
   formerOwner: (name: string) => `formerly on ${name}`,
   entry: (term: number, owner: string) => `The entry of term ${term} ${owner}.`,
+  remark: (index: number, term: number, counts: string[], outcome: string) =>
+    `Entry ${index} of term ${term} has ${counts.join(' and ')}. ${outcome}`,
+  among: (of: Count['of'], names: string[], needed: number) =>
+    `${names.length} ${names.length === 1 ? 'copy' : 'copies'}${of === 'all' ? '' : ` among the ${of} voters`} (${names.length > 0 ? `${names.join(', ')}; ` : ''}${needed} needed)`,
   configuration: 'configuration',
   of: { all: '', old: 'old', new: 'new' },
   count: (have: number, needed: number) => `${have} ${have === 1 ? 'copy' : 'copies'}, ${needed} needed`,
@@ -218,6 +222,9 @@ const zh: typeof en = {
   owner: (name, leads) => (leads ? `在任期 ${leads} 的 Leader ${name} 上` : `在 ${name} 上`),
   formerOwner: (name) => `曾在 ${name} 上`,
   entry: (term, owner) => `该条目属于任期 ${term}，${owner}。`,
+  remark: (index, term, counts, outcome) => `任期 ${term} 的条目 ${index} ${counts.join('，')}。${outcome}`,
+  among: (of, names, needed) =>
+    `${{ all: '', old: '在旧配置中', new: '在新配置中' }[of]}有 ${names.length} 份（${names.length > 0 ? `${names.join('、')}；` : ''}需要 ${needed} 份）`,
   configuration: '成员配置',
   of: { all: '', old: '旧', new: '新' },
   count: (have, needed) => `已有 ${have} 份，需要 ${needed} 份`,
@@ -326,8 +333,10 @@ export const drawing: DrawingKind<CopiesFacts> = {
     const holders = counts.map(({ of, stored, needed }) =>
       w.holders(of, w.count(stored.length, needed), names(stored)),
     );
+    const among = counts.map(({ of, stored, needed }) => w.among(of, names(stored), needed));
     return {
       title: w.title(index),
+      remark: w.remark(index, term, among, outcome),
       text: [w.entry(term, owner), ...holders, outcome, note].join(' ').trim(),
       body: html`
         <div class="line ${context.namesEntries ? 'entry-line' : 'ornament'}">${entryAt(context, term, index, command)}<span class="note">${owner}</span></div>

@@ -64,6 +64,9 @@ const en = {
   changed: (count: number) =>
     count === 0 ? 'Nothing has been copied' : `${count} changed ${count === 1 ? 'key' : 'keys'} copied`,
   blocked: 'Blocked until it is done',
+  isBlocked: (server: string) => `${server} is blocked until it has written its snapshot`,
+  holds: (server: string, held: string[], live: string[]) =>
+    `${server} writes a snapshot${held.length > 0 ? ` with ${held.join(', ')}, while its live state has ${live.join(', ')}` : ', and no key has changed since it began'}`,
 };
 
 const zh: typeof en = {
@@ -77,6 +80,9 @@ const zh: typeof en = {
   more: (count) => `另有 ${count} 个键`,
   changed: (count) => (count === 0 ? '尚未复制任何数据' : `只复制了被修改的 ${count} 个键`),
   blocked: '写完之前一直阻塞',
+  isBlocked: (server) => `${server} 在写完快照之前一直阻塞`,
+  holds: (server, held, live) =>
+    `${server} 正在写快照，${held.length > 0 ? `快照中 ${held.join('、')}，当前状态中 ${live.join('、')}` : '期间还没有键被修改'}`,
 };
 
 export const drawing: DrawingKind<CowFacts> = {
@@ -105,9 +111,12 @@ export const drawing: DrawingKind<CowFacts> = {
         ? `${unchanged}: ${text(key, held)}`
         : `${w.held}: ${text(key, held)}, ${w.live}: ${text(key, live)}`;
     const outcome = isBlocking ? w.blocked : w.changed(changed.length);
+    const name = t.serverName(server);
+    const valuesIn = (side: 'held' | 'live') => copies.map((pair) => text(pair.key, pair[side]));
     return {
-      title: w.title(t.serverName(server)),
+      title: w.title(name),
       text: [...rows.map(sentence), outcome].join('; '),
+      remark: isBlocking ? w.isBlocked(name) : w.holds(name, valuesIn('held'), valuesIn('live')),
       body: html`
         <div class="sides">
           <span><b>${w.held}</b> #${heldIndex}</span><span><b>${w.live}</b> #${liveIndex}</span>

@@ -96,6 +96,8 @@ const en = {
   voteCleared: (term: number) => `Survived; term ${term} then cleared the vote`,
   votedAgain: (term: number) => `Survived; it then voted in term ${term}`,
   saved: 'Term, vote and log are on disk',
+  remark: (server: string, values: string[], outcome: string) =>
+    `On the disk of ${server}: ${values.join(', ')}. ${outcome}`,
 };
 
 const zh: typeof en = {
@@ -117,6 +119,7 @@ const zh: typeof en = {
   voteCleared: (term) => `都没有丢失；进入任期 ${term} 后投票才清空`,
   votedAgain: (term) => `都没有丢失；之后在任期 ${term} 重新投票`,
   saved: '任期、投票和日志都已持久化',
+  remark: (server, values, outcome) => `${server} 的磁盘上：${values.join('，')}。${outcome}`,
 };
 
 type Row = keyof typeof en.labels;
@@ -183,9 +186,12 @@ export const drawing: DrawingKind<DiskFacts> = {
       `${w.disk}: ${list(disk)}`,
       `${w.memory}: ${memory ? list(memory) : w.wiped}`,
     ];
+    const stored = (['currentTerm', 'votedFor', 'log'] as const).map((row) => `${w.labels[row]} ${disk[row]}`);
+    if (facts.disk.lastIncludedIndex > 0) stored.push(disk.state);
     return {
       title: w.title(t.serverName(server)),
       text: [...sides, outcome].join('; '),
+      remark: w.remark(t.serverName(server), stored, outcome),
       body: html`
         <table>
           <tr><td></td>${before ? html`<th>${heading}</th>` : nothing}<th class="on-disk">${w.disk}</th><th>${w.memory}</th></tr>

@@ -22,6 +22,8 @@ export interface Drawn {
   title: string;
   /** The text alternative. */
   text: string;
+  /** What it shows, in sentences that need neither its title nor its body. A storyboard has these in its place. */
+  remark: string;
   /** At most 280 by 120 pixels. Where there is less room it wraps, and drops what has the class `ornament`. */
   body: TemplateResult;
 }

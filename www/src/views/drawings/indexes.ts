@@ -28,6 +28,9 @@ const en = {
   follower: 'follower',
   next: 'to send',
   match: 'confirmed',
+  kept: (follower: string, next: number, match: number) => `nextIndex ${next} and matchIndex ${match} for ${follower}`,
+  remark: (leader: string, kept: string[]) =>
+    `${leader} keeps ${kept.join('; ') || 'no indexes, because it has no follower'}`,
 };
 
 const zh: typeof en = {
@@ -35,6 +38,8 @@ const zh: typeof en = {
   follower: 'Follower',
   next: '待发送',
   match: '已确认',
+  kept: (follower, next, match) => `${follower} 的 nextIndex 为 ${next}，matchIndex 为 ${match}`,
+  remark: (leader, kept) => (kept.length > 0 ? `${leader} 记录：${kept.join('；')}` : `${leader} 没有 Follower`),
 };
 
 export const drawing: DrawingKind<IndexFacts> = {
@@ -47,8 +52,10 @@ export const drawing: DrawingKind<IndexFacts> = {
       <th scope="row">${field}<div class="note ornament">${note}</div></th>
       ${rows.map((follower) => html`<td><b>${follower[field]}</b></td>`)}
     </tr>`;
+    const kept = rows.map(({ name, nextIndex, matchIndex }) => w.kept(name, nextIndex, matchIndex));
     return {
       title: w.title(t.serverName(leader)),
+      remark: w.remark(t.serverName(leader), kept),
       text: rows.map((row) => `${row.name}: nextIndex ${row.nextIndex}, matchIndex ${row.matchIndex}`).join('; '),
       body: html`<table>
         <tr><th>${w.follower}</th>${rows.map(({ name }) => html`<th scope="col">${name}</th>`)}</tr>

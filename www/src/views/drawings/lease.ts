@@ -76,6 +76,10 @@ const en = {
   valid: 'valid: reads need no messages',
   expired: 'no valid lease: a read needs a majority',
   overlap: (server: string, term: number) => `still valid, but ${server} leads term ${term}`,
+  left: (server: string, ms: number) => `The lease of ${server} has ${ms} ms left, so its reads need no messages`,
+  outlasts: (server: string, ms: number, successor: string, term: number) =>
+    `The lease of ${server} has ${ms} ms left, but ${successor} leads term ${term}`,
+  none: (server: string) => `${server} has no valid lease, so a read needs a majority`,
 };
 
 const zh: typeof en = {
@@ -89,6 +93,10 @@ const zh: typeof en = {
   valid: '租约有效：读请求无需通信',
   expired: '没有有效租约：读请求需要多数派确认',
   overlap: (server, term) => `租约仍有效，但 ${server} 已是任期 ${term} 的 Leader`,
+  left: (server, ms) => `${server} 的租约还剩 ${ms} ms，读请求无需通信`,
+  outlasts: (server, ms, successor, term) =>
+    `${server} 的租约还剩 ${ms} ms，但 ${successor} 已是任期 ${term} 的 Leader`,
+  none: (server) => `${server} 没有有效租约，读请求需要多数派确认`,
 };
 
 export const drawing: DrawingKind<LeaseFacts> = {
@@ -104,16 +112,20 @@ export const drawing: DrawingKind<LeaseFacts> = {
     const clock = w.clock(name, clockRatePermille / 10);
     if (!isOn) {
       const body = html`<span class="note">${clock}</span>${verdict(w.expired, 'warn')}`;
-      return { title: w.off, text: `${clock}; ${w.expired}`, body };
+      return { title: w.off, text: `${clock}; ${w.expired}`, remark: w.none(name), body };
     }
     const bar = (kind: string, label: string, lengths: readonly number[]) => html`<span>${label}</span>
       <span class="track ${kind}">${lengths.map((ms) => html`<i .style=${`width: ${(100 * ms) / promiseMs}%`}></i>`)}</span>
       <b>${Math.max(0, ...lengths)} ms</b>`;
     const overlap = successor && w.overlap(t.serverName(successor.id), successor.term);
     const outcome = leftMs === 0 ? w.expired : (overlap ?? w.valid);
+    const left = successor
+      ? w.outlasts(name, leftMs, t.serverName(successor.id), successor.term)
+      : w.left(name, leftMs);
     return {
       title: w.title,
       text: `${w.lease(name)}: ${leftMs} ms; ${outcome}`,
+      remark: leftMs === 0 ? w.none(name) : left,
       body: html`<div class="bars">
           ${bar('own', w.lease(name), [leftMs])} ${bar('promised', w.promise, promises)}
           <span class="note scale ornament">${w.scale(promiseMs)}</span>

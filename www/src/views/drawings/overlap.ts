@@ -175,6 +175,7 @@ export const drawing: DrawingKind<OverlapFacts> = {
     return {
       title: `R + W ${sign} N: ${r} + ${w} ${sign} ${n}`,
       text: [...sentences, outcome].join('; '),
+      remark: outcome,
       body: html`
         <table class=${n > 3 ? 'many' : ''}>
           <tr><th class="key">${words.copies(key)}</th>${copies.map(head)}<td></td></tr>

@@ -64,6 +64,10 @@ const en = {
   fate: { waiting: 'not applied', executed: 'executed', skipped: 'skipped', repeated: 'executed again' },
   skipped: (command: string) => `duplicate skipped: ${command} is done`,
   repeated: (command: string) => `${command} was executed twice`,
+  fateOf: (index: number, command: string, fate: string) => `entry ${index} (${command}) was ${fate}`,
+  remark: (server: string, fates: string[], table: string) =>
+    `${fates.length > 0 ? `On ${server}, ${fates.join(', and ')}` : `${server} has no command in its log`}. ${table}`,
+  holds: (commands: string[]) => `The session table has ${commands.join(', ')}.`,
 };
 
 const zh: typeof en = {
@@ -78,6 +82,10 @@ const zh: typeof en = {
   fate: { waiting: '未应用', executed: '已执行', skipped: '已跳过', repeated: '再次执行' },
   skipped: (command) => `跳过重复请求：${command} 已执行过`,
   repeated: (command) => `${command} 被执行了两次`,
+  fateOf: (index, command, fate) => `条目 ${index}（${command}）${fate}`,
+  remark: (server, fates, table) =>
+    `${fates.length > 0 ? `在 ${server} 上，${fates.join('，')}` : `${server} 的日志中没有命令`}。${table}`,
+  holds: (commands) => `会话表中有 ${commands.join('、')}。`,
 };
 
 const commandOf = ({ client, serial }: Omit<Serial, 'index'>): string => `${client}#${serial}`;
@@ -104,9 +112,11 @@ export const drawing: DrawingKind<SessionFacts> = {
       ...entries.map((entry) => `${w.entry(entry.index)}, ${commandOf(entry)}, ${w.fate[entry.fate]}`),
       ...(table?.length ? table.map((row) => `${w.columns[1]} ${commandOf(row)}, ${w.reply(row.ok)}`) : [noRows]),
     ];
+    const fates = entries.map((entry) => w.fateOf(entry.index, commandOf(entry), w.fate[entry.fate]));
     return {
       title: w.title,
       text: `${t.serverName(server)}: ${told.join('; ')}`,
+      remark: w.remark(t.serverName(server), fates, table?.length ? w.holds(table.map(commandOf)) : noRows),
       body: html`<div class="stack">
         <div class="line">
           ${serverDot(t, server, look)}

@@ -105,6 +105,8 @@ const en = {
   last: (name: string, { term, index }: LastEntry) =>
     index === 0 ? `The log of ${name} is empty.` : `The last entry of ${name} has term ${term} and index ${index}.`,
   asks: (candidate: string, voter: string) => `${candidate} asks ${voter}.`,
+  remark: (candidate: string, voter: string, preVote: boolean, term: number, rest: string[]) =>
+    [`${candidate} asks ${voter} for a ${preVote ? 'pre-vote' : 'vote'} in term ${term}.`, ...rest].join(' '),
   pending: 'Request in flight',
   ...voteLabels.en,
 };
@@ -120,6 +122,8 @@ const zh: typeof en = {
   last: (name, { term, index }) =>
     index === 0 ? `${name} 的日志为空。` : `${name} 最后一个条目的任期是 ${term}，索引是 ${index}。`,
   asks: (candidate, voter) => `${candidate} 向 ${voter} 请求投票。`,
+  remark: (candidate, voter, preVote, term, rest) =>
+    `${candidate} 向 ${voter} 请求任期 ${term} 的${preVote ? '预投票' : '投票'}。${rest.join('')}`,
   pending: '请求尚未到达',
   ...voteLabels.zh,
 };
@@ -190,9 +194,11 @@ export const drawing: DrawingKind<VoteFacts> = {
     const compared = html`
       <span class="note">${note}</span>
       <b>${comparison}</b>`;
+    const reasons = [w.last(asker, candidateLast), w.last(asked, voterLast), outcome];
     return {
       title: w.title(preVote, facts.term),
-      text: [w.asks(asker, asked), w.last(asker, candidateLast), w.last(asked, voterLast), outcome].join(' '),
+      text: [w.asks(asker, asked), ...reasons].join(' '),
+      remark: w.remark(asker, asked, preVote, facts.term, reasons),
       body: html`
         <div class="line">
           <div class="stack side-of">

@@ -56,6 +56,15 @@ const en = {
   seen: (client: string, zxid: number) => `${client}: seen ${zxid}`,
   applied: (zxid: number) => `applied ${zxid}`,
   read: { waits: 'read waits', answered: 'answered', unchecked: 'not checked' },
+  remark: (server: string, zxid: number, clients: string[]) =>
+    [`${server} has applied zxid ${zxid}`, ...clients].join('. '),
+  hasSeen: (client: string, zxid: number, read: string) =>
+    `Client ${client} has seen zxid ${zxid}${read && `, and ${read}`}`,
+  itsRead: {
+    waits: 'its read waits',
+    answered: 'its read was answered',
+    unchecked: 'its read was answered without that check',
+  },
 };
 
 const zh: typeof en = {
@@ -63,6 +72,9 @@ const zh: typeof en = {
   seen: (client, zxid) => `${client}：见过 ${zxid}`,
   applied: (zxid) => `已应用 ${zxid}`,
   read: { waits: '读请求等待', answered: '已响应', unchecked: '未检查' },
+  remark: (server, zxid, clients) => [`${server} 已应用到 zxid ${zxid}`, ...clients].join('。'),
+  hasSeen: (client, zxid, read) => `客户端 ${client} 见过 zxid ${zxid}${read && `，${read}`}`,
+  itsRead: { waits: '其读请求正在等待', answered: '其读请求已响应', unchecked: '其读请求未经检查就已响应' },
 };
 
 const TONES = { waits: 'warn', answered: 'ok', unchecked: 'bad' } as const;
@@ -80,8 +92,10 @@ export const drawing: DrawingKind<ZxidFacts> = {
     const w = { en, zh }[language];
     const compared = (seen: number, read: Read) => `${applied} ${applied < seen ? '<' : '≥'} ${seen}: ${w.read[read]}`;
     const told = clients.map(({ client, seen, read }) => w.seen(client, seen) + (read ? `, ${w.read[read]}` : ''));
+    const sessions = clients.map(({ client, seen, read }) => w.hasSeen(client, seen, read ? w.itsRead[read] : ''));
     return {
       title: w.title,
+      remark: w.remark(t.serverName(server), applied, sessions),
       text: `${t.serverName(server)}: ${[w.applied(applied), ...told].join('; ')}`,
       body: html`<div class="line">
         <div class="clients">
