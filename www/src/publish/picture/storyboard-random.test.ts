@@ -126,6 +126,14 @@ const REMARKS: Record<string, [RegExp, (parts: string[], truth: Truth) => boolea
       return owners ? idsIn(owners).every((id) => fits(viewOf(truth, id))) : truth.views.some(fits);
     },
   ],
+  onlyVoter: [
+    /^(.+): quorum needs only S(\d)$/,
+    ([owners, voter], truth) =>
+      idsIn(owners).every((id) => {
+        const { voters, votersOutgoing } = viewOf(truth, id).configuration;
+        return `${[...votersOutgoing, ...voters]}` === voter;
+      }),
+  ],
   votes: [
     /^(.+): (old |new )?(\d) of (\d)(?: (?:pre-)?votes)?$/,
     ([servers, half, have, count], truth) =>

@@ -112,6 +112,19 @@ describe('the drawing', () => {
     expect(texts).not.toContain('Follower');
   });
 
+  test('tells a lease in words that need neither a bar nor a title', async () => {
+    const { remarks } = await draw(
+      'servers 3\ntimeouts 500ms 900ms\nleases\nelect S1\nwait 300ms\nhighlight lease\n> Held.\nisolate S1\nwait 480ms\nhighlight lease:S1\n> Over.',
+    );
+    expect(remarks[0]).toEqual(['S1: holds a lease', expect.stringMatching(/^The lease of S1 has \d+ ms left, so /)]);
+    expect(remarks[1]).toContain('S1 has no valid lease, so a read needs a majority');
+  });
+
+  test('does not count a sole voter as one of itself', async () => {
+    const { remarks } = await draw('servers 3\nelect S1\nisolate S1\nforce S1\nrestart S1\nelect S1\n> Forced.');
+    expect(remarks[0]).toContain('S1: quorum needs only S1');
+  });
+
   test('leaves out the captions that a page writes itself', async () => {
     const story = range(1, 8).reduce((text, i) => `${text}\nwait 10ms\n> Caption number ${i}.`, 'servers 3\nelect S1');
     const { texts, listed } = await draw(story, { captions: 'underColumns' });
