@@ -125,6 +125,13 @@ describe('the drawing', () => {
     expect(remarks[0]).toContain('S1: quorum needs only S1');
   });
 
+  test('keeps a cause with its violation', async () => {
+    const { remarks } = await draw(
+      'servers 3\nelect S1\nisolate S3\nwrite x = 1\ncrash S1\nwipe S2\nrestart S2\nheal\nelect S3\n> Lost.',
+    );
+    expect(remarks).toEqual([['“Leader Completeness” violated. Cause: S2 wiped']]);
+  });
+
   test('leaves out the captions that a page writes itself', async () => {
     const story = range(1, 8).reduce((text, i) => `${text}\nwait 10ms\n> Caption number ${i}.`, 'servers 3\nelect S1');
     const { texts, listed } = await draw(story, { captions: 'underColumns' });
