@@ -42,6 +42,11 @@ export function outcomeOf(simulation: Simulation, action: Action, applied: Appli
   // The action may say `'S1'`.
   const server = serverId(('server' in action && action.server) || 0);
 
+  const isBlocked = (id: number) =>
+    simulation.details(id).snapshotState !== null &&
+    simulation.rules().some(({ name, on }) => name === 'copyOnWrite' && !on);
+  const isNotListening = (id: number) => simulation.inspect(id).status === 'paused' || isBlocked(id);
+
   switch (action.type) {
     case 'deliver':
     case 'drop':
@@ -62,7 +67,7 @@ export function outcomeOf(simulation: Simulation, action: Action, applied: Appli
     case 'heartbeat':
       return simulation.inspect(server).role === 'leader' ? applied : refused(server, { type: 'notLeader' } as Refusal);
     case 'jumpClock':
-      return simulation.inspect(server).status === 'paused' ? { ...applied, waiting: true } : applied;
+      return isNotListening(server) ? { ...applied, waiting: true } : applied;
     case 'propose':
     case 'snapshot':
     case 'changeMembership':
@@ -73,8 +78,11 @@ export function outcomeOf(simulation: Simulation, action: Action, applied: Appli
     default: {
       if (applied.operation === undefined) return applied;
       const outcome = simulation.history(applied.operation, 1)[0]?.outcome;
-      if (outcome === null && server && simulation.inspect(server).status === 'paused')
-        return { ...applied, waiting: true };
+      if (outcome === null) {
+        // A client that names no server asks the leader, unless that is paused.
+        const leader = server ? null : lastEvents(simulation, { kinds: ['becomeLeader'], limit: 1 })[0]?.server;
+        if (server ? isNotListening(server) : leader && isBlocked(leader)) return { ...applied, waiting: true };
+      }
       // A client may retry elsewhere, so a refusal counts only if it ended the operation.
       const [event] = outcome === 'fail' ? produced('refused') : [];
       return event ? refused(event.server, event.data.reason) : applied;

@@ -55,3 +55,14 @@ test('the outcome of a request to a paused server says that it waits', async () 
   cluster.resume(1);
   expect(cluster.client('a').put('x', '2', { server: 1 })).not.toHaveProperty('waiting');
 });
+
+test('the outcome of a request to a leader that a snapshot blocks says that it waits', async () => {
+  for (const copyOnWrite of [false, true]) {
+    using cluster = await Cluster.create({ servers: 3, seed: 1, options: { snapshotMs: 50 }, rules: { copyOnWrite } });
+    cluster.timeout(1);
+    cluster.advance(140);
+    cluster.act({ type: 'snapshot', server: 1 });
+    const outcomes = [cluster.client('a').put('x', '1'), cluster.client('b').put('x', '2', { server: 1 })];
+    expect(outcomes.map(({ waiting = false }) => waiting)).toEqual([!copyOnWrite, !copyOnWrite]);
+  }
+});
