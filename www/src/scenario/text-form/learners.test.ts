@@ -65,6 +65,8 @@ test.each([
   ['seed 1 / learners S99', 'write: learners S6'],
   ['servers 3 / learners 4', 'write either: learners S4; or: learners S4-S7'],
   ['servers 3 / learners u u', 'two servers are named "u"'],
+  ['servers S2 S3 S4 / learners 1', 'a learner would be named "S4", as a voter is'],
+  ['seed 1 / servers a b c learners u v', 'start a new line at "learners u v"'],
   ['servers 3 / learners none', '"none" is not a whole number from 0 to 24'],
   ['servers 3 / learners two', '"two" is not a whole number from 0 to 24'],
   ['servers 3 / learners 2 servers', '"servers"'],

@@ -64,6 +64,8 @@ export function withLearners(voters: Settings, learners: Learners, defaultServer
   const skipping =
     areIds && written.find((_, at) => !following.includes(`S${ids[at]}`) || ids.indexOf(ids[at] ?? 0) < at);
   if (skipping) throw fail(textError('learnersSkipIds', { meant: `learners ${following.join(' ')}` }), skipping);
+  const taken = areIds && following.find((name) => voterNames.some((one) => one.toUpperCase() === name));
+  if (taken) throw fail(textError('learnerNameTaken', { word: taken }));
   const isNamed = voters.names !== undefined || !areIds;
   return { servers, learners, ...(isNamed && { names: [...voterNames, ...(areIds ? following : written)] }) };
 }

@@ -23,6 +23,8 @@ export function readServers(line: Line): Settings {
   const names: string[] = [];
   while (line.next) {
     if (names.length > 0) line.accept('and');
+    if (names.length > 0 && line.next === 'learners' && line.remaining.length > 1)
+      throw line.error('joinedInScript', { second: line.unread.join(' ') }, line.written);
     names.push(newName(line, names));
   }
   return { servers: names.length, names };
