@@ -1,6 +1,5 @@
 // Reads the names at the end of a membership line: `promote u giving Cu`, or `change a u v via C01 giving C1`.
 
-import { nearestName } from '../../../engine/spelling.js';
 import { type Line, normalName, QUOTE } from './line.js';
 
 export interface GivenNames {
@@ -57,15 +56,14 @@ export function takeNames(line: Line, naming: Naming): GivenNames {
 /** Whether the last two words are a clause with a name. Otherwise they are servers, or a role. */
 function isClause(line: Line, word: string, name: string, { list }: Naming): boolean {
   if (/^(giving|via|nowait)$/i.test(name)) return false;
-  if (word === 'as' && (/^an?$/i.test(name) || nearestName(name.toLowerCase(), ['learner', 'voter']))) return false;
+  // A plain word after `as` is a role, such as `observer`, and the line's own reader knows which roles exist.
+  if (word === 'as' && /^(an?|[a-z][a-z-]{2,}\.?)$/i.test(name)) return false;
   if (!list) return true;
   const isServer = line.isServer(name) || name.toLowerCase() === 'leader';
   // Where servers have names, `change` adds each one that it does not know yet.
   if (list === 'known' || line.names.length === 0) return !(line.isServer(word) && isServer);
   const isListed = isServer && line.remaining.filter((one) => one === name.toLowerCase()).length > 1;
-  // Beside a server `c`, the word `C` is far more likely to name a configuration.
-  const isUsualWord = isServer && (line.names.includes(name) || /^(leader|S\d+)$/.test(name));
-  return isListed || !(line.isServer(word) || isUsualWord);
+  return isListed || !line.isServer(word);
 }
 
 /** Throws if several words follow `giving` or `via`, and none of them is a server. */
