@@ -11,12 +11,12 @@ const WORDS = {
     address: '**The site’s path.** ',
     hugo: 'First get the figure’s file: open [the Embed page](embedding.md#publish-a-failover), and press **Download as one HTML file**. Below, replace `failover.html` with its name. The shortcode adds the path from `baseURL`, so the steps also work under a subpath.',
     frame: 'The iframe',
-    aboutFrame: 'Most blogs take this code, as a paragraph of its own in the post.',
+    aboutFrame: 'In most blogs, paste this code into the post as a paragraph of its own.',
     pasteFrame: 'Paste [the iframe](#the-iframe).',
     tried: 'Tried versions',
     head: ['Generator', 'Versions'],
     method:
-      'The steps were followed in these generators, under the path `/blog/`, and checked in Chromium. The figure played in the post, on a home page that repeats it, and after following a link between them. Ghost and WordPress were not tried.',
+      'The steps were followed in these generators, under the path `/blog/`, and checked in Chromium. The figure played on the post’s own page, on a home page that shows the post, and after a link from one of these pages to the other. Ghost and WordPress were not tried.',
   },
   zh: {
     address: '**网站的子路径**：',

@@ -124,7 +124,7 @@ const TABLE = {
   eleventy: {
     name: named('Eleventy'),
     aboutAddress: {
-      en: 'Enter your `pathPrefix`. Leave it empty if you have none, or if `HtmlBasePlugin` adds it.',
+      en: 'Enter your `pathPrefix`. Leave the field empty if you have no prefix, or if `HtmlBasePlugin` adds the prefix.',
       zh: '填写 `pathPrefix` 的值。没有设置，或者已启用 `HtmlBasePlugin`，则留空。',
     },
     publish: [
@@ -165,7 +165,7 @@ const TABLE = {
     aboutAddress: pathOf('baseUrl', 'docusaurus.config.js'),
     publish: [
       putInto('static/', {
-        en: '. Preview with `docusaurus start`: under a path, `docusaurus serve` shows the home page in the frame',
+        en: '. Preview with `docusaurus start`. If your site has a base path, `docusaurus serve` wrongly shows your home page in the iframe',
         zh: '。请用 `docusaurus start` 预览：网站有子路径时，`docusaurus serve` 会在 iframe 里显示首页',
       }),
     ],
@@ -182,8 +182,8 @@ const TABLE = {
   html: {
     name: { en: 'Plain HTML', zh: '纯 HTML' },
     aboutAddress: {
-      en: 'Leave it empty for a page in the site’s top folder. For other pages, enter the site’s path, or `/`.',
-      zh: '页面在网站根目录时可以留空；否则请填写网站的子路径，没有子路径就填 `/`。',
+      en: 'If the page is in the site’s top folder, leave the field empty. Otherwise enter the path at which the site is served, such as `/blog/`, or `/` if the site is at the root of its domain.',
+      zh: '如果文章的 HTML 文件就放在网站的根目录，可以留空。如果文章在某个子目录里，请填写整个网站的子路径；网站直接部署在域名下时，填 `/`。',
     },
     publish: [putInto('', { en: ', in the top folder of your site', zh: '（位于网站根目录下）' })],
     // A relative address also works in a page that is opened from the disk.
@@ -217,7 +217,7 @@ export const BLOGS: Record<BlogId, Blog> = TABLE;
 
 const UPLOAD_ELSEWHERE: Step = {
   text: {
-    en: 'Upload the file to a static host, such as GitHub Pages, and enter its full address. Do not upload it to the blog: Ghost serves it as plain text, and WordPress may refuse it.',
+    en: 'Upload the file to a static host, such as GitHub Pages, and enter the file’s full address on the Embed page. Do not upload it to the blog: Ghost serves it as plain text, and WordPress may refuse it.',
     zh: '把文件上传到 GitHub Pages 等静态托管服务，再填写它的完整网址。不要上传到博客本身：Ghost 会把它当作纯文本返回，WordPress 可能拒绝上传。',
   },
 };
