@@ -63,7 +63,7 @@ test('a violation is found with a rule off, shrinks, plays to that violation in 
   await verdict().waitFor();
   expect(asked.filter((url) => /raft_workshop/.test(url))).toHaveLength(1);
   expect(page.workers()).toHaveLength(1);
-  await expect.poll(() => verdict().textContent()).toMatch(/12 trials completed\.\s+\d+ trials led to harm/);
+  await expect.poll(() => verdict().textContent()).toMatch(/12 trials completed\.\s+\d+ trials broke a guarantee/);
   const row = element.locator('.panel.chaos tbody tr', { hasText: 'An acknowledged write was lost' }).first();
 
   await row.locator('[data-do="shrink"]').focus();
@@ -111,7 +111,7 @@ test('with nothing changed no trial is reported as a failure of Raft; without a 
   await field('rule-commitCurrentTermOnly').uncheck();
   await field('count').fill('20');
   await start();
-  await expect.poll(() => verdict().textContent()).toContain('random faults did not lead to harm');
+  await expect.poll(() => verdict().textContent()).toContain('random faults did not break a guarantee');
   await expect.poll(() => verdict().locator('a').getAttribute('href')).toMatch(/\/learn\/figure-8\.html$/);
   expect(problems).toEqual([]);
 });

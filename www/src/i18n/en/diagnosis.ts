@@ -8,11 +8,11 @@ const areOff = (rules: string[]): string =>
 
 /** Strings that explain a failed chaos trial. */
 export const diagnosis = {
-  results: { unexplained: 'Unexplained', harm: 'Harm', violation: 'No harm', expected: 'Expected' },
+  results: { unexplained: 'Unexplained', harm: 'Guarantee broken', violation: 'Invariant only', expected: 'Expected' },
   counts: {
     unexplained: (count: number): string => `${trials(count)} failed for no known reason.`,
-    harm: (count: number): string => `${trials(count)} led to harm.`,
-    violation: (count: number): string => `${trials(count)} violated an invariant, but no harm followed.`,
+    harm: (count: number): string => `${trials(count)} broke a guarantee of Raft.`,
+    violation: (count: number): string => `${trials(count)} violated an invariant, but broke no guarantee.`,
     expected: (count: number): string => `${trials(count)} stalled or wasted work, as the rules that are off allow.`,
   },
   causes: {
@@ -20,12 +20,13 @@ export const diagnosis = {
       'No rule that is off is known to allow this. It may be a bug in this implementation, or the faults may be too severe for the time allowed.',
     harm: (rules: string[]): string => `This can happen because ${areOff(rules)}.`,
     violation: (rules: string[]): string =>
-      `This can happen because ${areOff(rules)}. The trial went on, and no harm followed: no two leaders in a term, no lost write and no stale read. The lesson shows what the rule protects against.`,
+      `This can happen because ${areOff(rules)}. The trial went on, and broke no guarantee: no two leaders in a term, no lost write and no stale read. The lesson shows what the rule protects against.`,
     expected: (rules: string[]): string => `This is expected while ${areOff(rules)}. No data was lost.`,
   },
   deafLeader:
     'A leader that can send but not receive commits nothing, yet its heartbeats keep the others from electing a new one.',
-  noHarmYet: 'A safety rule is off, but random faults did not lead to harm. Its lesson shows the faults that do.',
+  nothingBroken:
+    'A safety rule is off, but random faults did not break a guarantee. Its lesson shows the faults that do.',
   lesson: (rule: string): string => `Lesson: ${rule}`,
   at: (time: string, text: string): string => `At ${time}: ${text}`,
   firstViolation: (time: string, title: string): string => `The first sign came at ${time}. ${title}.`,

@@ -4,11 +4,11 @@ import { decimal } from '../numbers.js';
 const named = (rules: string[]): string => rules.map((rule) => `“${rule}”`).join('和');
 
 export const diagnosis: typeof english = {
-  results: { unexplained: '原因不明', harm: '造成危害', violation: '未造成危害', expected: '符合预期' },
+  results: { unexplained: '原因不明', harm: '保证被破坏', violation: '仅违反不变式', expected: '符合预期' },
   counts: {
     unexplained: (count) => `${decimal(count)} 次试验失败且原因不明。`,
-    harm: (count) => `${decimal(count)} 次试验造成了实际危害。`,
-    violation: (count) => `${decimal(count)} 次试验违反了不变式，但没有造成危害。`,
+    harm: (count) => `${decimal(count)} 次试验破坏了 Raft 的保证。`,
+    violation: (count) => `${decimal(count)} 次试验违反了不变式，但没有破坏 Raft 的保证。`,
     expected: (count) => `${decimal(count)} 次试验出现停滞或额外开销，这是关闭相应规则后的预期行为。`,
   },
   causes: {
@@ -16,11 +16,11 @@ export const diagnosis: typeof english = {
       '已关闭的规则都无法解释这个结果。可能是本实现的 bug，也可能是故障太重，集群来不及在限定时间内恢复。',
     harm: (rules) => `关闭${named(rules)}后就可能出现这种情况。`,
     violation: (rules) =>
-      `关闭${named(rules)}后就可能出现这种情况。试验继续运行，但没有造成危害：同一任期没有两个 Leader，没有丢失写入，也没有过期读。课程演示了这条规则防止的问题。`,
+      `关闭${named(rules)}后就可能出现这种情况。试验继续运行，但没有破坏 Raft 的保证：同一任期没有两个 Leader，没有丢失写入，也没有过期读。课程演示了这条规则防止的问题。`,
     expected: (rules) => `关闭${named(rules)}时，这是预期行为，没有丢失数据。`,
   },
   deafLeader: '只能发、不能收的 Leader 无法提交日志，但它的心跳让其他节点不会发起选举。',
-  noHarmYet: '虽然关闭了安全规则，但随机故障没有造成危害。对应的课程演示了会造成危害的故障序列。',
+  nothingBroken: '虽然关闭了安全规则，但随机故障没有破坏 Raft 的保证。对应的课程演示了会破坏它的故障序列。',
   lesson: (rule) => `课程：${rule}`,
   at: (time, text) => `${time} 时：${text}`,
   firstViolation: (time, title) => `最早的征兆出现在 ${time}：${title}。`,

@@ -34,7 +34,7 @@ export function sweepVerdict(sweep: Sweep, host: VerdictHost): TemplateResult {
     <p>${status === 'ended' ? words.ended(done) : words.cancelled(done, total)} ${isBroken ? nothing : words.allHeld}
       ${isBroken ? html`<b>${counts}</b>` : counts}
       ${perSecond === null ? nothing : html`<span class="quiet">${words.pace(pace(perSecond))}</span>`}</p>
-    ${untested.length > 0 && done > 0 ? html`<p>${t.diagnosis.noHarmYet} ${lessonLinks(untested, host)}</p>` : nothing}
+    ${untested.length > 0 && done > 0 ? html`<p>${t.diagnosis.nothingBroken} ${lessonLinks(untested, host)}</p>` : nothing}
   </div>`;
 }
 
