@@ -111,8 +111,8 @@ fn a_follower_that_lost_its_disk_is_explained() {
         run.act(&action).unwrap();
     }
     run.advance_to(Time::of_ticks(1_400), usize::MAX);
-    let explanation = "S1 refuses: S3 has lost entries that it had acknowledged (up to 2); to recover, remove it from the \
-                       cluster and add an empty server with a new id as a learner";
+    let explanation = "S1 refuses: S3 has lost entries that it had acknowledged (up to 2); to recover, remove it (this \
+                       needs a majority) and add an empty server with a new id as a learner";
     assert!(run.events(EventId(0), usize::MAX).any(|(_, event)| event.sentence(run.world()) == explanation));
     assert!(run.world().servers()[3].state().eq([("x", "1")]));
 }

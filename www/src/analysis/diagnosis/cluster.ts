@@ -2,7 +2,7 @@
 
 import { isRestoring, ROLE, STATUS, TIMER } from '../../engine/frame.js';
 import { recentOperations } from '../clients/requests.js';
-import { hasBit, isVoter } from '../cluster/configurations.js';
+import { configurationIndexes, hasBit, isJoint, isVoter, storedConfigurations } from '../cluster/configurations.js';
 import { isQuorum, isRuleOn, readVoters, weakestCount } from '../cluster/majority.js';
 import { currentExtraTimeout } from '../events/extra-timeouts.js';
 import { type Frame, type FrameMessage, type FrameServer, isSpare } from '../index.js';
@@ -235,9 +235,32 @@ function lostEntries(scene: Scene, up: readonly FrameServer[], leader: FrameServ
     scene.reach.reachedBy(leader).some((one) => one.id === id && !lost.includes(one));
   const isStuck = !isQuorum(configuration, canAcknowledge, scene.majority) && staysOnlyLeader(scene, up, leader);
   return lost.map(({ id }): Finding => {
-    const found = { kind: 'lostEntries', server: id, leader: leader.id } as const;
+    const found = lostEntriesOf(scene, leader, id);
     return isStuck && isVoter(configuration, id) ? { ...found, isBlocking: true } : found;
   });
+}
+
+/** The finding for one such follower. The leader can remove it only with a majority of the voters that remain. */
+export function lostEntriesOf(scene: Scene, leader: FrameServer, server: number): FindingOf<'lostEntries'> {
+  const { run } = scene;
+  const [first, ...later] = storedConfigurations(run, leader.id, configurationIndexes(run));
+  const current = later.at(-1) ?? first;
+  const remaining = { ...current, voters: current.voters.filter((id) => id !== server), votersOutgoing: [] };
+  // An earlier change must be complete before the removal can begin.
+  const isChanging = isJoint(current) || current.index > leader.commitIndex;
+  const lasting = (id: number): Missing[] => {
+    const why = id === leader.id ? undefined : absenceOf(scene, leader, id);
+    return why && why !== 'restoring' && why !== 'flapping' ? [{ server: id, why }] : [];
+  };
+  const short = (isChanging ? [current, remaining] : [remaining])
+    .map((configuration) => weakestCount(configuration, (id) => lasting(id).length === 0, scene.majority))
+    .find(({ have, need, voters }) => have < need && voters.length > 0);
+  return {
+    kind: 'lostEntries',
+    server,
+    leader: leader.id,
+    ...(short && { removalLacks: short.voters.flatMap(lasting) }),
+  };
 }
 
 /** Whether no other leader works, and no election is to be expected. A new leader would send the lost entries again. */

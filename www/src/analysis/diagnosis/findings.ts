@@ -69,8 +69,11 @@ export type Finding =
   | { kind: 'staleLeader'; server: number; term: number; newer: number; newerTerm: number }
   /** A member's term is above the leader's, so its next reply deposes the leader. */
   | { kind: 'laterTerm'; server: number; term: number; leader: number }
-  /** A follower lacks entries that it had acknowledged, so this leader cannot replicate to it. */
-  | { kind: 'lostEntries'; server: number; leader: number; isBlocking?: true }
+  /**
+   * A follower lacks entries that it had acknowledged, so this leader cannot replicate to it. If its removal would have no
+   * majority, `removalLacks` has the voters that cannot acknowledge.
+   */
+  | { kind: 'lostEntries'; server: number; leader: number; removalLacks?: Missing[]; isBlocking?: true }
   /** See `lostCommits`. */
   | { kind: 'lostCommit'; server: number }
   /** A server restores the snapshot up to `index`. Its leader may have `discarded` the entry that it needs next. */

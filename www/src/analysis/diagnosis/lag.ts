@@ -11,7 +11,7 @@ import { isUp } from '../reach/connectivity.js';
 import { linkQualitiesAt } from '../reach/total-loss.js';
 import { isSlow, qualityOf } from '../ring-facts.js';
 import { absenceOf, isLinkAbsence } from './absence.js';
-import { flying, heldMessages, restoring } from './cluster.js';
+import { flying, heldMessages, lostEntriesOf, restoring } from './cluster.js';
 import type { LinkAbsence } from './findings.js';
 import type { Scene } from './scene.js';
 import type { ServerFinding, ServerFindingOf } from './server-findings.js';
@@ -67,7 +67,7 @@ export function lagOf(scene: Scene, leader: FrameServer, server: FrameServer): S
   if (isLinkAbsence(absence)) return [unreachable(scene, leader, server, absence)];
   if (absence === 'laterTerm' || absence === 'leads')
     return [{ kind: 'rejectsLeader', ...pair, term: server.term, leaderTerm: leader.term }];
-  if (absence === 'lostEntries') return [{ kind: 'lostEntries', ...pair }, ...erasure(scene, id)];
+  if (absence === 'lostEntries') return [lostEntriesOf(scene, leader, id), ...erasure(scene, id)];
   if (absence === 'restoring')
     return [restoring(scene, server), ...repeatedSnapshots(scene, id), ...slowParts(scene, server, 'restore', 'disk')];
 

@@ -493,6 +493,34 @@ test.for(['crash', 'isolate'] as const)(
   },
 );
 
+test.for([
+  [3, 'wait 1ms', null],
+  [2, 'wait 1ms', null],
+  [4, 'crash S3', null],
+  [3, 'crash S3', 'S3 (crashed)'],
+  [3, 'isolate S3', 'S3 (unreachable)'],
+  [3, 'wipe S3; restart S3 nowait', 'S3 (lost its entries)'],
+  [4, 'crash S3; add S5 as learner nowait', 'S2 (lost its entries), S3 (crashed)'],
+] as const)(
+  'of %i servers, after %s, a wiped follower is to be removed only if that works',
+  async ([servers, fault, lacks]) => {
+    const { cluster, raft } = await played(
+      `servers ${servers}; elect S1; write x = 1; wipe S2; restart S2 nowait; wait 1s; ${fault}; wait 100ms`,
+    );
+    const advice = lacks
+      ? `S2 must be replaced, but its removal needs a majority too: missing ${lacks}.`
+      : 'Remove S2,';
+    expect(ask(raft, { server: 2 }).text).toContain(advice);
+    expect(raft.diagnose().findings.filter(({ text }) => text.startsWith('S2 has lost'))).toMatchObject([
+      { text: expect.stringContaining(advice) },
+    ]);
+    cluster.act({ type: 'changeMembership', server: 1, remove: 2 });
+    cluster.advance(SETTLED_MS);
+    const { configuration, commitIndex } = cluster.inspect(1);
+    expect(!configuration.voters.includes(2) && commitIndex === cluster.log(1).lastIndex).toBe(lacks === null);
+  },
+);
+
 test('an answer names a paused leader, and a removed server that still acts as leader', async () => {
   const paused = await played('servers 3; elect S1; write x = 1; pause S1');
   expect(ask(paused.raft, { server: 2 }).text).toContain('S1, the leader of term 1, is paused.');

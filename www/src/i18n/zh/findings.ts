@@ -52,7 +52,7 @@ export function findingInChinese(found: Finding): string {
     case 'laterTerm':
       return `S${found.server} 已进入任期 ${found.term}。Leader S${found.leader} 从响应中得知后就会退位。`;
     case 'lostEntries':
-      return `S${found.server} 丢失了已确认的日志条目，而 Leader S${found.leader} 不会重发这些条目。请把 S${found.server} 移出集群，再用新的 ID 添加一个空节点作为 Learner。`;
+      return `S${found.server} 丢失了已确认的日志条目，而 Leader S${found.leader} 不会重发这些条目。${found.removalLacks ? `S${found.server} 需要替换，但移除它也需要多数派，目前缺少 ${missing(found.removalLacks)}。` : `请把 S${found.server} 移出集群，再用新的 ID 添加一个空节点作为 Learner。`}`;
     case 'lostCommit':
       return explainLostCommit(`S${found.server}`).zh;
     case 'restoring':

@@ -32,7 +32,7 @@ const REFUSED: { [K in keyof Refusals]: (numbers: Refusals[K]) => string } = {
   noVoters: () => '变更后将没有投票成员',
   tooManyMembers: ({ members }) => `${members} 个成员太多，最多允许 64 个`,
   lostEntries: ({ node, matchIndex }) =>
-    `S${node} 丢失了已确认的日志条目（此前已确认到 ${matchIndex}）；要恢复，请先把它移出集群，再用新的 ID 添加一个空节点作为 Learner`,
+    `S${node} 丢失了已确认的日志条目（此前已确认到 ${matchIndex}）；要恢复，请先把它移出集群（需要多数派），再用新的 ID 添加一个空节点作为 Learner`,
   notApplied: ({ index, lastApplied }) => `条目 ${index} 尚未应用，当前 lastApplied 为 ${lastApplied}`,
   alreadyCompacted: ({ index }) => `日志已压缩到索引 ${index}`,
   noConfiguration: ({ index }) => `截至条目 ${index} 还没有已知的配置；请等待添加该节点的日志条目`,
