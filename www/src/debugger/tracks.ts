@@ -4,6 +4,7 @@ import { ROLE_NAMES } from '../analysis/index.js';
 import { STATUS } from '../engine/frame.js';
 import { onSettledChange } from '../engine/settled-change.js';
 import { type Cluster, type EventView, RaftError, type Role } from '../engine.js';
+import { shownValue } from '../util/shown-value.js';
 
 const TRACK_GROUP = 'Raft';
 /** A span appears when it ends, so a longer one is drawn in pieces: otherwise a stable leader would be in no recording. */
@@ -111,7 +112,7 @@ export class Tracks {
     if (event.kind === 'violated') mark('Violation', at, 'error');
     if (event.kind === 'called' && event.data.client !== null) {
       const { operation, client, ask, key, value } = event.data;
-      const name = `${ask} ${key}${ask === 'get' || value === null ? '' : ` ${value}`}`;
+      const name = `${ask} ${key}${ask === 'get' || value === null ? '' : ` ${shownValue(value)}`}`;
       const span = { track: `Client ${client}`, name, color: 'tertiary', start: at, properties: position(event) };
       this.#open.set(`operation ${operation}`, span);
     }

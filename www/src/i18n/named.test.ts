@@ -53,6 +53,11 @@ test('a label is written without a value', () => {
   expect(english?.happened(write('pay Bob', '5'))).toBe('client a writes pay Bob = 5 at S2');
 });
 
+test('an empty value is written as ""', () => {
+  expect(en.happened(write('e', ''))).toBe('client a writes e = "" at S2');
+  expect(zh.happened(write('e', ''))).toBe('客户端 a 写入 e = ""（发往 S2）');
+});
+
 test('a name that looks like an id is put in once, also in strings that load later', async () => {
   const display = () => ({ names: ['S0', 'S1', 'S2'] });
   const t = await withPanelWords(withNames(withNames(en, display), display));

@@ -1,6 +1,7 @@
 // Puts an author's names into every sentence of a language. The sentences themselves always say `S2`.
 
 import type { Display } from '../scenario/presentation/display.js';
+import { shownValue } from '../util/shown-value.js';
 import type { CoreStrings, Strings } from './index.js';
 
 /** A server, or a range of them as `ranges` writes it. */
@@ -64,11 +65,7 @@ function reworded(sentence: string, { names = [], labels = [] }: Display): strin
       return ids.some((id) => names[id - 1]) ? ids.map((id) => names[id - 1] || `S${id}`).join(separator) : whole;
     })
     .replaceAll(MASK, 'S');
-  // "writes label = " has nothing after its sign but the end of the sentence, or the server that was asked.
-  for (const label of labels) {
-    const [head = '', ...tails] = text.split(` ${label} = `);
-    text = tails.reduce((all, tail) => `${all} ${label}${/^(?:$|[ （，])/.test(tail) ? '' : ' = '}${tail}`, head);
-  }
+  for (const label of labels) text = text.replaceAll(` ${label} = ${shownValue('')}`, () => ` ${label}`);
   return text;
 }
 

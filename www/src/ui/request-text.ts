@@ -3,13 +3,12 @@
 import type { ClientFact } from '../analysis/ring-facts.js';
 import type { CoreStrings } from '../i18n/index.js';
 import { MAX_LENGTH, shorten } from '../util/shorten.js';
+import { shownValue } from '../util/shown-value.js';
 
 export { MAX_LENGTH, shorten };
 
-const UNSET = '∅';
-
 export const valueText = (value: string | null, length = MAX_LENGTH): string =>
-  value === null ? UNSET : shorten(value, length) || '""';
+  shownValue(value && shorten(value, length));
 export const entryText = (key: string, value: string | null, isLabel = false, length = MAX_LENGTH): string =>
   isLabel ? shorten(key, length) : `${shorten(key, length)} = ${valueText(value, length)}`;
 

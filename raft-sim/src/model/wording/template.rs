@@ -29,7 +29,8 @@ fn placeholder(tag: &str, fields: &Value) -> String {
     let value = field(fields, path);
     let number = value.as_f64().unwrap_or_default();
     match format {
-        None => plain(value),
+        Some("shown") if value.as_str() == Some("") => value.to_string(),
+        None | Some("shown") => plain(value),
         Some("ms") => format!("{number} ms"),
         Some("percent") => format!("{}%", number / 10.0),
         Some("abs") => number.abs().to_string(),
@@ -108,12 +109,14 @@ mod tests {
         let fields = json!({
             "zero": 0, "no": false, "none": [], "ms": 12.5, "back": -3, "text": "{zero}|?", "rule": "noOpBeforeConfig",
             "groups": [[1, 2], [3]], "reason": { "type": "alreadyVoted", "votedFor": 2 }, "loss": "cut",
+            "empty": "",
         });
         for (template, expected) in [
             ("{zero?a|b}{no?a|b}{none?a|b}{absent?a}", "abb"),
             ("{zero=0?a|b}{back={back:abs}?a|{no=false?c}}", "ac"),
             ("{ms:ms} {zero:percent} {zero:previous} {rule:kebab}", "12.5 ms 0% 0 no-op-before-config"),
             ("{text?{text} {text:quoted}}", "{zero}|? \"{zero}|?\""),
+            ("{empty:shown} {loss:shown}", "\"\" cut"),
             ("{groups:groups}; {groups.0:servers}", "S1 S2 | S3; S1, S2"),
             ("{reason:VoteDenial}; {loss:LossReason}", "it already voted for S2 in this term; the link is cut"),
         ] {

@@ -1,5 +1,6 @@
 // Fills the templates of the English catalog, as raft-sim/src/model/wording/template.rs does for the command line.
 
+import { shownValue } from '../../util/shown-value.js';
 import { ENGLISH } from '../catalog/english.js';
 import { exactMs, kebabCase, percent, serverList } from './notation.js';
 
@@ -19,6 +20,7 @@ const FORMATS: Record<string, ((value: never) => string) | undefined> = {
   abs: (value: number) => plain(Math.abs(value)),
   previous: (value: number) => plain(Math.max(0, value - 1)),
   quoted: (value: string) => JSON.stringify(value),
+  shown: shownValue,
   kebab: kebabCase,
   servers: (ids: number[]) => ids.map((id) => `S${id}`).join(', '),
   group: serverList,

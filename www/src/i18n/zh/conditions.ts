@@ -1,4 +1,5 @@
 import type { Condition } from '../../engine.js';
+import { shownValue } from '../../util/shown-value.js';
 import { lab } from './features/lab.js';
 
 /** The condition of an assertion or a breakpoint, in Chinese. */
@@ -20,12 +21,12 @@ const CONDITIONS: Conditions = {
     `${server === undefined ? '多数派' : `S${server} `}知道条目 ${index}${term === undefined ? '' : `（任期 ${term}）`}已提交`,
   log: ({ server, terms }) => `S${server} 的日志各条目的任期为 [${terms.join(', ')}]`,
   state: ({ server, key, value }) =>
-    value === undefined ? `S${server} 没有 ${key}` : `S${server} 有 ${key} = ${value}`,
+    value === undefined ? `S${server} 没有 ${key}` : `S${server} 有 ${key} = ${shownValue(value)}`,
   config: ({ server, voters, outgoing = [], learners }) =>
     `S${server} 的配置：投票成员 ${ids(voters)}${outgoing.length > 0 ? `，与 ${ids(outgoing)} 联合` : ''}${learners === undefined ? '' : `，Learner ${ids(learners)}`}`,
   snapshot: ({ server, index }) => `S${server} 有到 ${index} 为止的快照`,
   read: ({ client, value }) =>
-    value === undefined ? `客户端 ${client} 读到的键未设置` : `客户端 ${client} 读到 ${value}`,
+    value === undefined ? `客户端 ${client} 读到的键未设置` : `客户端 ${client} 读到 ${shownValue(value)}`,
   message: ({ kind, from, to, atLeast, atMost }) => {
     const path = `从 ${who(from)}到 ${who(to)}的${kind === undefined ? '消息' : ` ${kind} `}`;
     if (atLeast === undefined && atMost === undefined) return `${path}正在传输`;

@@ -1,4 +1,5 @@
 import type { ContrastEventView, ContrastFact } from '../../generated/workshop-glue.js';
+import { shownValue } from '../../util/shown-value.js';
 import type { ContrastWords } from '../en/contrast.js';
 
 export const contrast: ContrastWords = {
@@ -59,7 +60,7 @@ function describe(fact: ContrastFact, server: ContrastEventView['server']): stri
   const who = server === null ? '' : `S${server} `;
   switch (fact.type) {
     case 'keeps':
-      return fact.value === null ? `${who}删除 ${fact.key}` : `${who}写入 ${fact.key} = ${fact.value}`;
+      return fact.value === null ? `${who}删除 ${fact.key}` : `${who}写入 ${fact.key} = ${shownValue(fact.value)}`;
     case 'conflict':
       return `${who}发现 ${fact.key} 有两个并发版本：后写者胜出，另一次写入丢失`;
     case 'mirrored':

@@ -1,6 +1,5 @@
 // The sentences that only a post has. Its reader sees terms and entries in the figure, so they name them. No figure loads this file.
 
-import { EMPTY_VALUE } from '../../analysis/clients/empty-value.js';
 import type { RequestWait } from '../../analysis/diagnosis/request.js';
 import type { LostElectionCause, Reply } from '../../analysis/milestones/index.js';
 import type { Tally } from '../../analysis/reach/connectivity.js';
@@ -11,6 +10,7 @@ import { type OverwriteText, overwritten } from '../../narration/phrases/logs.js
 import { whyRefused } from '../../narration/phrases/votes.js';
 import { capitalize } from '../../util/capitalize.js';
 import type { Language } from '../../util/language.js';
+import { shownValue } from '../../util/shown-value.js';
 
 /** Why a server starts an election. */
 export type Timeout =
@@ -226,7 +226,7 @@ const en = {
   answered(what: Requests, answer: Reply['answer'], value: string | null) {
     const { count } = what;
     if (what.kind === 'read' && answer === 'confirmed')
-      return `${requests(what)} ${by(count, 'returns', 'return')} ${value === null ? 'no value' : value || EMPTY_VALUE}.`;
+      return `${requests(what)} ${by(count, 'returns', 'return')} ${value === null ? 'no value' : shownValue(value)}.`;
     const outcomes = {
       confirmed: by(count, 'is confirmed', 'are confirmed'),
       refused: by(count, 'is refused', 'are refused'),
@@ -413,7 +413,7 @@ const zh: PostWords = {
   answered(what, answer, value) {
     const each = what.count > 1 ? '都' : '';
     if (what.kind === 'read' && answer === 'confirmed')
-      return z`${requestsZh(what)}${each}返回 ${value === null ? '“不存在”' : value || EMPTY_VALUE}。`;
+      return z`${requestsZh(what)}${each}返回 ${value === null ? '“不存在”' : shownValue(value)}。`;
     const outcomes = {
       confirmed: '已确认',
       refused: '被拒绝',

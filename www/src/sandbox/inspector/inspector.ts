@@ -24,6 +24,7 @@ import {
 } from '../../scenario/presentation/configuration-names.js';
 import { onePress } from '../../ui/controls/double-click.js';
 import { PanelView } from '../../ui/view.js';
+import { shownValue } from '../../util/shown-value.js';
 import { messageActions } from './message-actions.js';
 import { messageFate, messageNotes, removalNotes, serverNotes } from './notes.js';
 
@@ -131,7 +132,9 @@ export class InspectorView extends PanelView {
     const { firstRetainedIndex: first, lastIncludedIndex } = raw;
     const unsaved = (name: string, value: string | number) =>
       field(name, html`${value} <span class="unsaved">${words.notOnDisk}</span>`);
-    const state = Object.entries(server.state).map(([key, value]) => html`<code>${key} = ${value}</code> `);
+    const state = Object.entries(server.state).map(
+      ([key, value]) => html`<code>${t.isLabel(key, value) ? key : `${key} = ${shownValue(value)}`}</code> `,
+    );
     return html`
       ${heading}
       <dl class="state-fields" data-kept="memory">

@@ -1,10 +1,10 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { EMPTY_VALUE } from '../../analysis/clients/empty-value.js';
 import type { TypedWrite, Write } from '../../analysis/clients/next-write.js';
 import { type Action, type Frame, isSpare, type OperationView } from '../../analysis/index.js';
 import { ROLE, STATUS } from '../../engine/frame.js';
 import { View, type ViewHost } from '../../ui/view.js';
+import { shownValue } from '../../util/shown-value.js';
 
 const OPERATIONS = ['put', 'get', 'append', 'cas', 'delete', 'sync', 'retry'] as const;
 type Operation = (typeof OPERATIONS)[number];
@@ -16,7 +16,6 @@ const DEFAULT_CLIENT = 'A';
 const OFFERED = [DEFAULT_CLIENT, 'B', 'C'];
 /** The engine takes this many characters of any script. */
 const MAX_LENGTH = 2_000;
-const UNSET = '∅';
 
 export interface ClientState {
   frame: Frame;
@@ -109,9 +108,7 @@ export class ClientView extends View {
     const words = this.t.form;
     const outcome = op.outcome ?? 'pending';
     const read =
-      op.kind === 'get' && op.outcome === 'ok'
-        ? `${op.key} = ${op.value === '' ? EMPTY_VALUE : (op.value ?? UNSET)}`
-        : words.answer[outcome];
+      op.kind === 'get' && op.outcome === 'ok' ? `${op.key} = ${shownValue(op.value)}` : words.answer[outcome];
     const swapped = op.kind === 'cas' && op.matched !== null ? (op.matched ? ' ✓' : ' ✗') : '';
     return html`<span class="quiet">${op.client} · ${words.operations[op.kind]} ${op.key}:</span> <b class=${outcome}>${read}${swapped}</b>`;
   }

@@ -2,6 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { can, type Run } from '../../engine/run.js';
+import { shownValue } from '../../util/shown-value.js';
 import styles from './cow.css?inline';
 import type { DrawingKind, Pointer } from './drawing.js';
 import { chip, verdict } from './parts.js';
@@ -99,7 +100,8 @@ export const drawing: DrawingKind<CowFacts> = {
     const copies = changed.slice(0, MAX_ROWS - Math.min(1, shared.length));
     const rows = [...copies, ...shared.slice(0, MAX_ROWS - copies.length)];
     const hidden = changed.length + shared.length - rows.length;
-    const text = (key: string, value: string | null) => (value === null ? w.unset(key) : `${key} = ${value}`);
+    const text = (key: string, value: string | null) =>
+      value === null ? w.unset(key) : `${key} = ${shownValue(value)}`;
     // Without copy-on-write nothing is shared: the server writes its one state, and keeps it from changing.
     const unchanged = isBlocking ? w.locked : w.shared;
     const row = ({ key, held, live }: KeyPair) =>

@@ -4,6 +4,7 @@ import { html, nothing } from 'lit';
 import { type Intervention, lastReset } from '../../analysis/cluster/disks.js';
 import { latestEvents } from '../../analysis/events/latest-events.js';
 import { can, type Run, type RunState } from '../../engine/run.js';
+import { shownValue } from '../../util/shown-value.js';
 import styles from './disk.css?inline';
 import { type DrawingKind, isRecent, type Pointer } from './drawing.js';
 import { type Tone, verdict } from './parts.js';
@@ -135,7 +136,7 @@ function cellsOf(of: Persistent | Memory, w: typeof en, name: (id: number) => st
   };
   if (!('state' in of))
     return { ...persistent, commitIndex: '–', state: lastIncludedIndex > 0 ? w.snapshot(lastIncludedIndex) : '–' };
-  const keys = of.state.slice(0, MAX_KEYS).map(([key, value]) => `${key}=${value}`);
+  const keys = of.state.slice(0, MAX_KEYS).map(([key, value]) => `${key}=${shownValue(value)}`);
   const state = keys.join(' ') + (of.state.length > MAX_KEYS ? ' …' : '');
   return { ...persistent, commitIndex: String(of.commitIndex), state: state || w.empty };
 }

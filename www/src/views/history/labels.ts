@@ -2,21 +2,19 @@
 
 import type { OperationView } from '../../analysis/index.js';
 import type { PanelStrings } from '../../i18n/index.js';
-
-/** The sign for a key that has no value. */
-export const UNSET = '∅';
+import { shownValue, UNSET } from '../../util/shown-value.js';
 
 /** The short form of an operation and its result. It is the same in every language. */
 export function brief({ kind, key, value, expected, matched, outcome }: OperationView, isLabel = false): string {
   switch (kind) {
     case 'get':
-      return `${key} → ${outcome === 'ok' ? (value ?? UNSET) : '?'}`;
+      return `${key} → ${outcome === 'ok' ? shownValue(value) : '?'}`;
     case 'put':
-      return isLabel ? key : `${key} = ${value ?? UNSET}`;
+      return isLabel ? key : `${key} = ${shownValue(value)}`;
     case 'append':
-      return `${key} += ${value}`;
+      return `${key} += ${shownValue(value)}`;
     case 'cas':
-      return `${key}: ${expected ?? UNSET} ⇒ ${value ?? UNSET}${matched === null ? '' : matched ? ' ✓' : ' ✗'}`;
+      return `${key}: ${shownValue(expected)} ⇒ ${shownValue(value)}${matched === null ? '' : matched ? ' ✓' : ' ✗'}`;
     case 'delete':
       return `${key} = ${UNSET}`;
     case 'sync':

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { PanelStrings } from '../../i18n/index.js';
 import { graphemes } from '../../util/graphemes.js';
-import { UNSET } from './labels.js';
+import { shownValue } from '../../util/shown-value.js';
 
 /** What the state machines of the running servers held at a moment. */
 export interface Holdings {
@@ -51,7 +51,7 @@ function valuesOf({ key, held }: Holdings['keys'][number], namesServers: boolean
 }
 
 function brief(value: string | null): string {
-  if (value === null) return UNSET;
+  if (!value) return shownValue(value);
   const letters = graphemes(value);
   return letters.length > MAX_LETTERS ? `…${letters.slice(1 - MAX_LETTERS).join('')}` : value;
 }

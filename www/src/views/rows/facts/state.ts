@@ -1,5 +1,6 @@
 // Chooses the keys of the applied state that the rows show.
 
+import { shownValue } from '../../../util/shown-value.js';
 import { unique } from '../lists.js';
 import type { Facts, ServerFacts } from './facts.js';
 
@@ -19,7 +20,7 @@ export function keysInRows({ servers, retriedKeys }: Facts, stateKeys: string[])
   return stateKeys.filter((key) => chosen.includes(key));
 }
 
-export const appliedValue = ({ state }: ServerFacts, key: string): string => state.get(key) || '""';
+export const appliedValue = ({ state }: ServerFacts, key: string): string => shownValue(state.get(key) ?? '');
 
 /**
  * The value that a key had before the write that gave it `value`, if a recent request tells. A shortened value keeps the place where

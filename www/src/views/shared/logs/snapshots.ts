@@ -6,6 +6,7 @@ import { isRestoring } from '../../../engine/frame.js';
 import { atHead, can, type Run } from '../../../engine/run.js';
 import type { CoreStrings } from '../../../i18n/index.js';
 import type { SnapshotFacts } from '../../../scenario/presentation/log-cells.js';
+import { shownValue } from '../../../util/shown-value.js';
 
 export interface SnapshotState {
   pairs: [key: string, value: string][];
@@ -66,7 +67,7 @@ export function findSnapshotState(
 /** Such as `x=0, y=9`. Empty if the state is empty or unknown. */
 export function stateText(state: SnapshotState | null, t: CoreStrings): string {
   if (!state) return '';
-  const pairs = state.pairs.map(([key, value]) => (t.isLabel(key, value) ? key : `${key}=${value}`));
+  const pairs = state.pairs.map(([key, value]) => (t.isLabel(key, value) ? key : `${key}=${shownValue(value)}`));
   const isCut = state.isTruncated || pairs.length > MAX_KEYS;
   return [...pairs.slice(0, MAX_KEYS), ...(isCut ? ['…'] : [])].join(', ');
 }
