@@ -70,6 +70,25 @@ test.for([
   expect(whyNoLine).toContain('has no line in raft-core');
 });
 
+test.for([
+  ['consistency-check', 'consistencyCheck', 'does not check prevLogTerm'],
+  ['election-restriction', 'voteLog', 'does not check the candidate’s log'],
+  ['commit-current-term-only', 'commitOwnTerm', 'does not check the entry’s term'],
+  ['majority', 'commitMajority', 'commits without needing a majority'],
+  ['pre-vote', 'preVote', 'skips the pre-vote'],
+  ['persist-vote', 'persistVote', 'keeps its vote in memory only'],
+] as const)('with the rule %s off, no decision claims that %s was applied', async ([name, rule, action]) => {
+  using cluster = await open(`servers 3; rule ${name} off; elect S1; write x = 1`);
+  cluster.runScript();
+  const labels = Array.from({ length: cluster.frame().header.step }, (_, i) => explainStep(cluster, i + 1)).flatMap(
+    (explanation) =>
+      explanation.applied
+        .filter((one) => one.rule === rule && one.outcome === 'off')
+        .map((applied) => labelOf(en, { explanation, applied })),
+  );
+  expect(new Set(labels.map((label) => label.replace(/^S\d /, '')))).toEqual(new Set([action]));
+});
+
 test('a caption after thousands of steps lists each rule and server once, from the first step on', async () => {
   const { labels } = await decisionsAt('servers 9; elect S4; write x = 1; write x = 2; wait 8s; > a');
   expect(labels).toEqual([...new Set(labels)]);

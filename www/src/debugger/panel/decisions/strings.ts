@@ -2,7 +2,9 @@
 
 import type { RuleId } from '../../../analysis/algorithm/rules.js';
 import type { Applied } from '../../../analysis/algorithm/types.js';
+import type { RuleName } from '../../../analysis/index.js';
 import { stepOutKey } from '../../../util/debugger-keys.js';
+import type { Language } from '../../../util/language.js';
 
 /** What a server does under each rule. It follows the server's name. */
 type Actions = { [R in RuleId]: string | ((applied: Extract<Applied, { rule: R }>) => string) };
@@ -152,15 +154,34 @@ const ACTIONS_ZH: Actions = {
   refuseRequest: '拒绝请求',
 };
 
+/** What a server does in place of a rule, where its usual action would be untrue. By rule, and by the switch that is off. */
+const CHANGED: { [R in RuleId]?: { [S in RuleName]?: Record<Language, string> } } = {
+  persistTerm: { persistTerm: { en: 'keeps its term in memory only', zh: '不持久化任期' } },
+  persistVote: {
+    persistVote: { en: 'keeps its vote in memory only', zh: '不持久化 votedFor' },
+    persistTerm: { en: 'keeps its vote in memory only', zh: '不持久化 votedFor' },
+  },
+  persistLog: { persistLog: { en: 'does not wait for its disk', zh: '不等待日志持久化' } },
+  voteOnce: { honestNodes: { en: 'ignores any earlier vote', zh: '不检查是否已投票' } },
+  voteLog: { electionRestriction: { en: 'does not check the candidate’s log', zh: '不检查 Candidate 的日志' } },
+  consistencyCheck: { consistencyCheck: { en: 'does not check prevLogTerm', zh: '不检查 prevLogTerm' } },
+  commitMajority: { majority: { en: 'commits without needing a majority', zh: '不要求多数派就提交' } },
+  commitOwnTerm: { commitCurrentTermOnly: { en: 'does not check the entry’s term', zh: '不检查条目的任期' } },
+  preVote: { preVote: { en: 'skips the pre-vote', zh: '跳过预投票' } },
+  readMajority: { majority: { en: 'holds a read for heartbeat replies', zh: '暂缓读请求，等待心跳响应' } },
+};
+
 const labelIn =
-  (actions: Actions) =>
+  (actions: Actions, language: Language) =>
   (server: string, applied: Applied): string => {
-    const action = actions[applied.rule] as string | ((applied: Applied) => string);
+    const { rule, outcome, changedBy } = applied;
+    const changed = outcome === 'off' && changedBy ? CHANGED[rule]?.[changedBy]?.[language] : undefined;
+    const action = (changed ?? actions[rule]) as string | ((applied: Applied) => string);
     return `${server} ${typeof action === 'string' ? action : action(applied)}`;
   };
 
 const en = {
-  label: labelIn(ACTIONS_EN),
+  label: labelIn(ACTIONS_EN, 'en'),
   list: 'Decisions',
   close: 'Close',
   pausedAt: (server: string, rule: string): string =>
@@ -174,7 +195,7 @@ const en = {
 };
 
 const zh: typeof en = {
-  label: labelIn(ACTIONS_ZH),
+  label: labelIn(ACTIONS_ZH, 'zh'),
   list: '各节点的决策',
   close: '关闭',
   pausedAt: (server, rule) => `已暂停在 ${server}：${rule}跳出（${stepOutKey()}）即可到达对应的代码行。`,
