@@ -266,10 +266,13 @@ export function lostEntriesOf(scene: Scene, leader: FrameServer, server: number)
 /** Whether no other leader works, and no election is to be expected. A new leader would send the lost entries again. */
 function staysOnlyLeader({ run, frame, reach }: Scene, up: readonly FrameServer[], leader: FrameServer): boolean {
   if (reach.leader?.id !== leader.id || reach.working.length > 1 || leader.transferTarget > 0) return false;
+  // The servers whose term can spread to the leader. The loop also visits those that it adds.
+  const heard = new Set([leader.id]);
+  for (const to of heard) for (const { id } of up) if (reach.carries(id, to)) heard.add(id);
   const mayDepose = (one: FrameServer): boolean => {
     if (one.id === leader.id) return false;
     if (up.some(({ id }) => frame.link(one.id, id)?.flapping || frame.link(id, one.id)?.flapping)) return true;
-    if (!up.some(({ id }) => id !== one.id && reach.carries(one.id, id))) return false;
+    if (!heard.has(one.id)) return reach.canLead(one);
     if (one.term > leader.term) return true;
     const timesOut = isVoter(reach.configurationOf(one), one.id) && !reach.hearsLeader(one, [leader]);
     return timesOut && (!isRuleOn(run, 'preVote') || reach.canLead(one));

@@ -493,6 +493,18 @@ test.for(['crash', 'isolate'] as const)(
   },
 );
 
+test('candidates behind a partition do not unblock a leader that needs a wiped follower', async () => {
+  const { cluster, raft } = await played(
+    'servers 5; rule pre-vote off; elect S1; write x = 1; partition S1 S2 S3 | S4 S5; wipe S3; restart S3 nowait; wait 2s',
+  );
+  expect(raft.diagnose().findings.filter(({ blocks }) => blocks)).toMatchObject([{ kind: 'lostEntries', server: 3 }]);
+  raft.write('x', 2);
+  raft.run(5_000);
+  expect(cluster.inspect(1)).toMatchObject({ role: 'leader', commitIndex: 2 });
+  raft.heal();
+  expect(raft.diagnose().isBlocked).toBe(false);
+});
+
 test.for([
   [3, 'wait 1ms', null],
   [2, 'wait 1ms', null],
