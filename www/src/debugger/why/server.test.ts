@@ -196,7 +196,7 @@ const PLANTS: Record<string, Plant> = {
       ],
       HEARTBEATS_MS,
     ),
-    says: ['S# has lost entries that it had acknowledged', 'Its disk was wiped at step'],
+    says: ['S# has lost entries that it had acknowledged', 'The disk of S# was wiped at step'],
     decided: { line: 'lostEntries' },
   },
   'unreliable fsync': {
@@ -206,7 +206,7 @@ const PLANTS: Record<string, Plant> = {
       act({ type: 'crash', server, loseUnsynced: true }, { type: 'restart', server });
       cluster.advance(HEARTBEATS_MS);
     },
-    says: ['S# has lost entries that it had acknowledged', 'Its fsync was unreliable'],
+    says: ['S# has lost entries that it had acknowledged', 'The fsync of S# was unreliable'],
     decided: { line: 'lostEntries' },
   },
   'torn write': {
@@ -328,7 +328,7 @@ const PLANTS: Record<string, Plant> = {
       act({ type: 'jumpClock', server, ms: 400 });
       cluster.advance(SETTLED_MS);
     },
-    says: ['S# did not win its pre-vote', 'Its clock jumped by 400 ms'],
+    says: ['S# did not win its pre-vote', 'The clock of S# jumped by 400 ms'],
     decided: { line: 'leaderAlive' },
   },
   'fast clock': {
@@ -535,7 +535,9 @@ test.for([
 
 test('an answer names a paused leader, and a removed server that still acts as leader', async () => {
   const paused = await played('servers 3; elect S1; write x = 1; pause S1');
-  expect(ask(paused.raft, { server: 2 }).text).toContain('S1, the leader of term 1, is paused.');
+  expect(ask(paused.raft, { server: 2 }).text).toMatch(
+    /^No running server leads\..* S1, the leader of term 1, is paused\./,
+  );
   const removed = await played('servers 3; elect S1; isolate S1; elect S2; remove S1');
   expect(ask(removed.raft, { server: 1 }).text).toMatch(/^S1 was removed.* S1 still acts as the leader of term 1/);
 });
@@ -547,7 +549,7 @@ test('a learner that campaigns does not know that it was demoted', async () => {
 
 test('a held vote request is not called a held link', async () => {
   const { raft } = await played('servers 2; timeout S1 nowait; hold RequestVote to S2');
-  expect(ask(raft, { server: 1 }).text).toContain('It waits for S2 (messages held).');
+  expect(ask(raft, { server: 1 }).text).toContain('S1 waits for S2 (messages held).');
 });
 
 test('an entry that the leader has compacted is told from another at its index', async () => {

@@ -32,11 +32,11 @@ export function serverFindingInEnglish(found: ServerFinding): string {
         : `${server} leads term ${found.term} itself, so it ignores the entries of ${leader}, which leads the same term.`;
     case 'erased':
       return {
-        wiped: `Its disk was wiped at step ${found.step}.`,
-        forced: `A forced recovery discarded them at step ${found.step}.`,
-        torn: `A torn write lost them at step ${found.step}.`,
-        forgotten: `Its fsync was unreliable, so the crash at step ${found.step} lost them.`,
-        crashed: `They were not on its disk when it crashed at step ${found.step}.`,
+        wiped: `The disk of ${server} was wiped at step ${found.step}.`,
+        forced: `A forced recovery discarded the entries of ${server} at step ${found.step}.`,
+        torn: `A torn write lost the entries of ${server} at step ${found.step}.`,
+        forgotten: `The fsync of ${server} was unreliable, so its crash at step ${found.step} lost the entries.`,
+        crashed: `The entries were not on the disk of ${server} when it crashed at step ${found.step}.`,
       }[found.by];
     case 'needsSnapshot':
       return `${server} needs entry ${found.index}, which leader ${leader} has discarded, so ${leader} is sending it a snapshot.`;
@@ -69,7 +69,7 @@ export function serverFindingInEnglish(found: ServerFinding): string {
         link: `A message between ${server} and its leader takes up to ${found.ms} ms.`,
       }[found.part];
     case 'clockJump':
-      return `Its clock jumped by ${found.ms} ms, so its election timer ran out.`;
+      return `The clock of ${server} jumped by ${found.ms} ms, so its election timer ran out.`;
     case 'clockRate':
       return `The clock of ${server} runs at ${found.permille / 10}% of the normal rate.`;
     case 'position':
@@ -91,7 +91,7 @@ export function serverFindingInEnglish(found: ServerFinding): string {
     case 'unawareVoter':
       return `${server} starts no election, because it lacks the entry that makes it a voter.`;
     case 'awaitsTimeout':
-      return `No server leads. The election timer of ${server} runs out in ${Math.round(found.ms)} ms.`;
+      return `No running server leads. The election timer of ${server} runs out in ${Math.round(found.ms)} ms.`;
     default:
       return findingInEnglish(found);
   }
@@ -170,7 +170,7 @@ function campaign({ server, term, pre, step, refusals, votes }: ServerFindingOf<
         ? `${names(same.map((one) => one.server))} refused, because ${because(same[0].reason, same.length)}.`
         : [],
     ),
-    ...(votes?.missing.length ? [`It waits for ${missing(votes.missing)}.`] : []),
+    ...(votes?.missing.length ? [`S${server} waits for ${missing(votes.missing)}.`] : []),
   ].join(' ');
 }
 

@@ -32,11 +32,11 @@ export function serverFindingInChinese(found: ServerFinding): string {
         : `${server} 和 ${leader} 都是任期 ${found.term} 的 Leader，所以 ${server} 忽略 ${leader} 发来的日志。`;
     case 'erased':
       return {
-        wiped: `它的磁盘在第 ${found.step} 步被清空。`,
-        forced: `第 ${found.step} 步的强制恢复丢弃了这些条目。`,
-        torn: `第 ${found.step} 步的不完整写入丢失了这些条目。`,
-        forgotten: `它的 fsync 不可靠，第 ${found.step} 步宕机时丢失了这些条目。`,
-        crashed: `它在第 ${found.step} 步宕机时，这些条目还没有持久化。`,
+        wiped: `${server} 的磁盘在第 ${found.step} 步被清空。`,
+        forced: `第 ${found.step} 步的强制恢复丢弃了 ${server} 的条目。`,
+        torn: `第 ${found.step} 步的不完整写入丢失了 ${server} 的条目。`,
+        forgotten: `${server} 的 fsync 不可靠，第 ${found.step} 步宕机时丢失了这些条目。`,
+        crashed: `${server} 在第 ${found.step} 步宕机时，这些条目还没有持久化。`,
       }[found.by];
     case 'needsSnapshot':
       return `${server} 需要条目 ${found.index}，但 Leader ${leader} 已将其丢弃，所以正在向它发送快照。`;
@@ -69,7 +69,7 @@ export function serverFindingInChinese(found: ServerFinding): string {
         link: `${server} 与 Leader 之间的消息延迟最高为 ${found.ms} ms。`,
       }[found.part];
     case 'clockJump':
-      return `它的时钟跳变了 ${found.ms} ms，导致选举超时。`;
+      return `${server} 的时钟跳变了 ${found.ms} ms，导致选举超时。`;
     case 'clockRate':
       return `${server} 的时钟速率是正常值的 ${found.permille / 10}%。`;
     case 'position':
@@ -83,7 +83,7 @@ export function serverFindingInChinese(found: ServerFinding): string {
     case 'unawareVoter':
       return `${server} 不会发起选举，因为它还没有收到把它设为投票成员的条目。`;
     case 'awaitsTimeout':
-      return `目前没有 Leader。${server} 将在 ${Math.round(found.ms)} ms 后选举超时。`;
+      return `目前没有运行中的 Leader。${server} 将在 ${Math.round(found.ms)} ms 后选举超时。`;
     default:
       return findingInChinese(found);
   }
@@ -145,7 +145,7 @@ function campaign({ server, term, pre, step, refusals, votes }: ServerFindingOf<
   const refused = [...Map.groupBy(refusals, ({ reason }) => because(reason))].map(
     ([reason, same]) => `${names(same.map((one) => one.server))} 拒绝投票，因为${reason}。`,
   );
-  return [start, ...refused, votes?.missing.length ? `正在等待 ${missing(votes.missing)}。` : ''].join('');
+  return [start, ...refused, votes?.missing.length ? `S${server} 正在等待 ${missing(votes.missing)}。` : ''].join('');
 }
 
 function because(reason: RefusedVote['reason']): string {
