@@ -23,7 +23,7 @@ impl fmt::Display for Condition {
                 term.map_or(Ok(()), |term| write!(f, ", of term {term}"))
             }
             Self::Log { server, terms } => write!(f, "the log of S{server} has terms {terms:?}"),
-            Self::State { server, key, value: Some(value) } => write!(f, "S{server} has {key} = {value}"),
+            Self::State { server, key, value: Some(value) } => write!(f, "S{server} has {key} = {}", shown(value)),
             Self::State { server, key, value: None } => write!(f, "S{server} has no {key}"),
             Self::Config { server, voters, outgoing, learners } => {
                 write!(f, "S{server} has the voters {}", Ids(voters))?;
@@ -33,7 +33,7 @@ impl fmt::Display for Condition {
                 learners.as_ref().map_or(Ok(()), |learners| write!(f, " and learners {}", Ids(learners)))
             }
             Self::Snapshot { server, index } => write!(f, "S{server} has a snapshot up to {index}"),
-            Self::Read { client, value: Some(value) } => write!(f, "client {client} has read {value}"),
+            Self::Read { client, value: Some(value) } => write!(f, "client {client} has read {}", shown(value)),
             Self::Read { client, value: None } => write!(f, "client {client} has read a key that is not set"),
             Self::Message { kind, from, to, at_least: None, at_most: None } => {
                 let kind = kind.map_or_else(|| "a message".into(), |kind| format!("{kind:?}"));
@@ -126,6 +126,11 @@ impl fmt::Display for Condition {
     }
 }
 
+/// A value as the sentences of events write it: the empty string in quotes, so that it is visible.
+fn shown(value: &str) -> &str {
+    if value.is_empty() { r#""""# } else { value }
+}
+
 /// A range of counts.
 struct Count(Option<u64>, Option<u64>);
 
@@ -139,5 +144,17 @@ impl fmt::Display for Count {
             (None, Some(most)) => write!(f, "at most {most}"),
             (None, None) => write!(f, "at least 1"),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Goal: a sentence does not end at the sign before an empty value.
+    #[test]
+    fn an_empty_value_is_written_in_quotes() {
+        let state = Condition::State { server: 1, key: "x".into(), value: Some(String::new()) };
+        assert_eq!(state.to_string(), r#"S1 has x = """#);
     }
 }
