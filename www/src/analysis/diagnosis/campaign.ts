@@ -52,10 +52,18 @@ export function campaignsOf(
   return { findings: earlier ? [earlier, ...findings] : findings, isRecent: true };
 }
 
-function clockJumpBehind({ run }: Scene, server: number, start: Start): ServerFinding[] {
-  const [first] = run.explain(start.id);
-  const action = first?.kind === 'acted' ? first.data : undefined;
-  return action?.type === 'jumpClock' && action.server === server ? [{ kind: 'clockJump', server, ms: action.ms }] : [];
+/** A jump that ends one timeout also uses up part of the next, so it explains the election that directly follows too. */
+function clockJumpBehind(scene: Scene, server: number, start: Start): ServerFinding[] {
+  const { run } = scene;
+  const earlier = lastStart(scene, server, start.id);
+  const hasFollowed =
+    earlier && lastEvent(run, { server, since: earlier.id, until: start.id, kinds: ['becomeFollower'] });
+  for (const { id } of earlier && !hasFollowed ? [start, earlier] : [start]) {
+    const [first] = run.explain(id);
+    if (first?.kind === 'acted' && first.data.type === 'jumpClock' && first.data.server === server)
+      return [{ kind: 'clockJump', server, ms: first.data.ms }];
+  }
+  return [];
 }
 
 const hasAppendedSince = ({ run }: Scene, server: number, { id: since }: Start): boolean =>

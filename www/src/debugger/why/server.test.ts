@@ -335,6 +335,9 @@ const PLANTS: Record<string, Plant> = {
     plant({ cluster, act, server }) {
       act({ type: 'setClockRate', server, permille: 8000 });
       cluster.advance(1000);
+      // A heartbeat may end a pre-vote before any voter has answered it.
+      const since = cluster.frame().header.events;
+      while (cluster.lastEvents({ since, kinds: ['voteDenied'], limit: 1 }).length === 0) cluster.step();
     },
     says: ['S# ', 'pre-vote', 'The clock of S# runs at 800%'],
     decided: { line: 'leaderAlive' },
