@@ -232,13 +232,13 @@ fn coverage_leads_the_trouble() {
 #[test]
 fn a_failure_that_needs_outsiders_is_shrunk() {
     let failures = |outsiders| {
-        let without = vec![RuleName::PreVote];
+        let without = vec![RuleName::CheckQuorum];
         let mut sweep = Sweep::new(SweepConfig { seeds: 0..40, without, outsiders, ..SweepConfig::default() }).unwrap();
         let failed = sweep.advance(40).into_iter().filter(|result| result.outcome != TrialOutcome::Ok);
         failed.map(|result| result.seed).collect::<Vec<_>>()
     };
     let anyway = failures(false);
     let seed = failures(true).into_iter().find(|seed| !anyway.contains(seed)).expect("a seed that needs outsiders");
-    assert_eq!(shrink(seed, &["--without", "pre-vote"]).status.code(), Some(2));
-    assert!(shrink(seed, &["--without", "pre-vote", "--outsiders"]).status.success());
+    assert_eq!(shrink(seed, &["--without", "check-quorum"]).status.code(), Some(2));
+    assert!(shrink(seed, &["--without", "check-quorum", "--outsiders"]).status.success());
 }
