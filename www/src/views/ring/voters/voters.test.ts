@@ -5,6 +5,7 @@ import { Random } from '../../../../../course/challenges/exercises/random.js';
 import { testSample } from '../../../../testing/sample.js';
 import { seedsUpTo, sized } from '../../../../testing/sized.js';
 import type { Configuration } from '../../../analysis/cluster/configurations.js';
+import { hasSeveralJointChanges } from '../../../analysis/cluster/joint-changes.js';
 import { readMembership } from '../../../analysis/cluster/membership.js';
 import { isSpare } from '../../../analysis/index.js';
 import type { Run } from '../../../engine/run.js';
@@ -92,7 +93,8 @@ testSample(seedsUpTo(sized({ ci: 4, full: 15 })))(
       for (const [i, id] of IDS.entries()) {
         for (const [index, description] of at(shown.labels, i)) {
           const window = cluster.log(id, index, 1);
-          const key = `${index} ${at(window.entries, 0).term}`;
+          // Without a script, nothing foretells a second joint change. From then on, "C_old,new" would be ambiguous.
+          const key = `${index} ${at(window.entries, 0).term} ${hasSeveralJointChanges(cluster)}`;
           if (!labels.has(key)) labels.set(key, description);
           expect(description).toEqual(labels.get(key));
           if (at(window.entries, 0).kind === 'configuration')
