@@ -151,6 +151,7 @@ describe.each(sampledInCi(TEXTS, { stride: 12 }))('%s', { tags: 'full' }, (_, te
 
   test('after given logs, there is something to play, and a sequence has its arrows', async ({ skip }) => {
     skip(text.includes('compactEvery'), 'the servers would compact the given logs');
+    skip(/^learners /m.test(text), 'given logs need a cluster of only voters');
     skip(/ commits \d| gives nothing/.test(text), 'the given logs would shift its index, or set its key');
     const given = named(withGivenLogs(without(text, 'start|end|rest')), 'Rack ');
     const figure = await recordWithAllViews(given).catch((error) => {
