@@ -374,7 +374,8 @@ test.for([
   // Only an edited address contains its captions. For the other, the page chooses where to tell the write's answer.
   const isAnswer = (text: string) => state === 'made' && text.includes('is confirmed');
   // The figure shows the names that the address has stored, so its generated caption uses them too.
-  const withNames = (text: string) => (state === 'named' ? text.replace('S2 and S3', 'Bo and Cy') : text);
+  const withNames = (text: string) =>
+    state === 'named' ? text.replaceAll('S1', 'Ada').replaceAll('S2', 'Bo').replaceAll('S3', 'Cy') : text;
   await expect
     .poll(shown)
     .toEqual(
