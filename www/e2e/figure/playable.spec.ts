@@ -118,7 +118,9 @@ test.for(['live', 'recorded'])('without a move, Reset returns a %s figure to its
   await expect.poll(() => reset.isDisabled()).toBe(true);
 });
 
-test('the moves outlast other views and another language, and the figure has no buttons in print', async () => {
+test('the moves outlast other views and another language, and the figure has no buttons in print', {
+  tags: 'chromium',
+}, async () => {
   const { page, figure, server, button, caption, isPlaying } = await open(`${await recorded()} allow controls="none"`);
   await server(2).click();
   await expect.poll(caption).toMatch(/^You crashed S2/);

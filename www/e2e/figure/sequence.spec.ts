@@ -69,7 +69,7 @@ test("the package's recording of a scenario shows the fields that it has", async
   await expect.poll(hasWasm).toBe(false);
 });
 
-test('in print, the caption follows the whole diagram', async () => {
+test('in print, the caption follows the whole diagram', { tags: 'chromium' }, async () => {
   const { figure } = await open(`source="${source}"`);
   await figure.page().emulateMedia({ media: 'print' });
   const isBelow = async () => {
