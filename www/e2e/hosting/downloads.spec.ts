@@ -73,15 +73,20 @@ const programEnd = (page: Page) => page.waitForFunction(() => document.title ===
 /** A page of the site downloads the console API last, after its first run. The network can have been idle before that. */
 const consoleApi = (page: Page) => page.waitForFunction(() => Reflect.get(globalThis, 'raft')?.help !== undefined);
 
-/** Goes to each caption, because a caption can load a drawing. */
+/** Goes to each caption, because a caption can load a drawing. That takes several requests in turn, so it repeats until none is made. */
 async function readCaptions(page: Page): Promise<void> {
   await page.waitForFunction(() => document.querySelector('raft-playground')?.moments?.length);
-  await page.locator('raft-playground').evaluate(async (element: HTMLElementTagNameMap['raft-playground']) => {
-    for (let number = 1; number <= element.moments.length; number++) {
-      element.goTo(number);
-      await new Promise(requestAnimationFrame);
-    }
-  });
+  const responses: Promise<unknown>[] = [];
+  page.on('request', (request) => responses.push(request.response().then((response) => response?.finished())));
+  do {
+    await Promise.all(responses.splice(0));
+    await page.locator('raft-playground').evaluate(async (element: HTMLElementTagNameMap['raft-playground']) => {
+      for (let number = 1; number <= element.moments.length; number++) {
+        element.goTo(number);
+        await new Promise(requestAnimationFrame);
+      }
+    });
+  } while (responses.length > 0);
 }
 
 function scenarioWithLargestRecordings(): string {
