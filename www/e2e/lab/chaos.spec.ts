@@ -257,7 +257,7 @@ test('a running sweep and the way back survive a change of language', async () =
   await element.locator('.panel.chaos progress').waitFor();
   await page.locator('#language').selectOption('zh');
   await expect.poll(() => element.locator('[data-do="start-chaos"]').textContent()).toBe('开始');
-  await expect.poll(() => element.locator('.panel.chaos .lab-progress').textContent()).toContain('造成了实际危害');
+  await expect.poll(() => element.locator('.panel.chaos .lab-progress').textContent()).toContain('破坏了 Raft 的保证');
   await expect.poll(() => field('count').inputValue()).toBe('1000000');
   await element.locator('[data-do="cancel-chaos"]').click();
   await expect.poll(() => verdict().textContent()).toContain('已取消');
