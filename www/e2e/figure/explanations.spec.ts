@@ -79,7 +79,7 @@ test('a tap explains, in Chinese and inside a narrow figure, and a tap elsewhere
     await expect.poll(said(page)).toEqual([expect.stringMatching(text)]);
     await expectInside(page.getByRole('tooltip'), figure);
   }
-  await tap(figure.getByText('replicates'));
+  await tap(figure.getByText('Alice replicates.', { exact: true }));
   await expect.poll(said(page)).toEqual([]);
 });
 
