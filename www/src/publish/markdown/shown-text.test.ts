@@ -4,7 +4,7 @@ import { Cluster } from '../../engine.js';
 import { displayOf } from '../../scenario/presentation/display.js';
 import { openSource } from '../../store/sources/source.js';
 import { escapeMarkup } from '../../util/escape.js';
-import { type PagePlan, planPage } from '../bake/index.js';
+import { bakeFeed, type PagePlan, planPage } from '../bake/index.js';
 import { recordFigure, toDataUrl } from '../record-figure.js';
 import { record } from './recorder.js';
 
@@ -122,6 +122,29 @@ test.for(['controls="full"', 'data-no-bake', 'challenge="a"', 'data-no-bake reco
     expect([errorsOf(left), left.leftAlone]).toEqual([[], 2]);
   },
 );
+
+/** The errors of a feed with one post, in a site that has only a home page. */
+async function errorsOfFeed(html: string, link = 'https://example.org/gone/'): Promise<string[]> {
+  const feed = `<rss><channel><item><link>${link}</link><description>${escapeMarkup(html)}</description></item></channel></rss>`;
+  const read = (path: string) => (path === 'index.html' ? new Uint8Array(1) : undefined);
+  const site = { folder: 'raft', read, pages: new Map([['index.html', []]]) };
+  return (await bakeFeed('feed.xml', Buffer.from(feed), site, { read: () => undefined, write() {} })).errors;
+}
+
+test('a feed is refused for the branches of a post that has no page', async () => {
+  using run = await branchedRun();
+  const link = await run.link();
+  for (const postOf of [blockOf, (text: string) => element(`show="ring" src="${text}"`)]) {
+    const errors = await errorsOfFeed(postOf(link));
+    expect(errors).toEqual([expect.stringMatching(/^item 1 .*: this figure plays one of the 2 branches/)]);
+    expect(await errorsOfFeed(postOf(errors[0]?.split('\n')[1] ?? ''))).toEqual([]);
+  }
+  expect(await errorsOfFeed(blockOf(link), 'https://example.org/')).toHaveLength(1);
+  expect(await errorsOfFeed(blockOf(run.save()))).toHaveLength(1);
+  expect(await errorsOfFeed(blockOf(link.slice(0, 40)))).toEqual([]);
+  for (const attribute of ['controls="full"', 'data-no-bake', 'challenge="a"'])
+    expect(await errorsOfFeed(element(`${attribute} src="${link}"`))).toEqual([]);
+});
 
 test('a damaged link is an error, and a damaged file is left to the figure that plays it', async () => {
   expect(errorsOf(await plan(element('src="#v1:H4sIAAAA"')))).toHaveLength(1);

@@ -10,14 +10,15 @@ import { editsOf } from '../page/page.js';
 import { blocksOf } from '../page/page-blocks.js';
 import { exceededPageLimit, MAX_PAGE_BYTES, TOO_LARGE } from '../page/page-limits.js';
 import { type Edit, spliceText } from '../page/page-source.js';
+import { branchErrors } from './branches.js';
 import { editorOf, type Feed } from './content.js';
 import { IMAGE_NAME, type Image, type ImageCache, imageOf } from './image.js';
 import { isJsonFeed, readJsonFeed } from './json.js';
 import { addressesOf, type FeedSite } from './site-address.js';
 import { isXmlFeed, NOT_UTF8, readXmlFeed } from './xml.js';
 
-/** The start tag of a code block, also if it is escaped as XML or as JSON, or the mark of a still. */
-const BLOCK = /(<|;|\\u003c)(marp-)?pre\b|\sdata-still\b/i;
+/** The start tag of a code block or of the element, also if it is escaped as XML or as JSON, or the mark of a still. */
+const BLOCK = /(<|;|\\u003c)((marp-)?pre|raft-playground)\b|\sdata-still\b/i;
 const NO_ADDRESS =
   'the blocks of this feed stay code, because it gives no absolute address of the site, which an image needs; set that address in your generator';
 const NO_FIGURE = 'no page has a figure with its text; if a summary cuts it off, give its post a description';
@@ -29,6 +30,8 @@ export interface BakedFeed {
   /** The images that an earlier run has put into the feed, by their names in the folder of the figures. */
   earlier: string[];
   warnings: string[];
+  /** While there is one, the site must not be published. */
+  errors: string[];
 }
 
 /** Whether a file that begins with these bytes is an RSS, Atom or JSON feed. */
@@ -39,7 +42,7 @@ export const isFeed = (bytes: Uint8Array): boolean => [isXmlFeed, isJsonFeed].so
  * root.
  */
 export async function bakeFeed(path: string, bytes: Uint8Array, site: FeedSite, cache: ImageCache): Promise<BakedFeed> {
-  const unchanged = { bytes, images: [], earlier: [], warnings: [] };
+  const unchanged = { bytes, images: [], earlier: [], warnings: [], errors: [] };
   try {
     if (bytes.length > MAX_PAGE_BYTES) throw new Error(`it has ${TOO_LARGE}; publish fewer posts in it`);
     if (![BLOCK, IMAGE_NAME].some((mark) => legacyHookDecode(bytes).search(mark) >= 0)) return unchanged;
@@ -68,6 +71,7 @@ const leftAsItWas = (subject: string, error: unknown): string =>
  */
 async function replaceBlocks(feed: Feed, text: string, path: string, site: FeedSite, cache: ImageCache) {
   const [edits, images, earlier, warnings]: [Edit[], Image[], string[], string[]] = [[], [], [], []];
+  const errors = new Set<string>();
   const { folder, postOf } = addressesOf(feed, path, site);
   const ofSite = Map.groupBy([...site.pages.values()].flat(), ({ key }) => key);
   for (const [i, post] of feed.posts.entries())
@@ -75,7 +79,7 @@ async function replaceBlocks(feed: Feed, text: string, path: string, site: FeedS
       for (const { 0: name, index } of content.html.matchAll(IMAGE_NAME))
         if (folder && content.html.endsWith(folder, index)) earlier.push(name);
       if (!BLOCK.test(content.html)) continue;
-      const { link, blocks } = postOf(post);
+      const { link, blocks, hasPage } = postOf(post);
       // A post may show one text both as code and as a figure, so equal texts pair up with those of its page in their order.
       const ofPage = Map.groupBy(blocks, ({ key }) => key);
       const item = link ? `item ${i + 1} (${link})` : `item ${i + 1}`;
@@ -87,6 +91,8 @@ async function replaceBlocks(feed: Feed, text: string, path: string, site: FeedS
         warnings.push(leftAsItWas(item, error));
         continue;
       }
+      if (!hasPage)
+        for (const error of await branchErrors(document, (key) => ofSite.has(key))) errors.add(`${item}: ${error}`);
       for (const { node, key } of blocksOf(document)) {
         const block = ofPage.get(key)?.shift() ?? ofSite.get(key)?.find(({ figure }) => figure);
         const isFigure = block ? block.figure !== undefined : isMarked(node) && !ofSite.has(key);
@@ -109,7 +115,7 @@ async function replaceBlocks(feed: Feed, text: string, path: string, site: FeedS
         }
       }
     }
-  return { edits, images, earlier, warnings };
+  return { edits, images, earlier, warnings, errors: [...errors] };
 }
 
 function parsePost(html: string): Document {

@@ -25,10 +25,11 @@ export function addressesOf(feed: Feed, path: string, site: FeedSite) {
   return {
     folder: root && `${new URL(new Addresses(site, HOME).of(''), root).href}/`,
     /** In a link blog, a post's link leads to another site, and only its id to its own page. */
-    postOf(post: Post): { link: string; blocks: PageBlock[] } {
+    postOf(post: Post): { link: string; blocks: PageBlock[]; hasPage: boolean } {
       const links = linksOf(post);
       const own = links.find((link) => link.root === root && site.pages.has(link.file));
-      return { link: (own ?? links[0])?.url.href ?? root ?? '', blocks: (own && site.pages.get(own.file)) ?? [] };
+      const link = (own ?? links[0])?.url.href ?? root ?? '';
+      return { link, blocks: (own && site.pages.get(own.file)) ?? [], hasPage: own !== undefined && own.file !== HOME };
     },
   };
 }
