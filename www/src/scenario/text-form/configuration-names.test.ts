@@ -46,6 +46,8 @@ describe('reading', () => {
     ['servers a via giving b; force a giving b', { targets: [1, 3, 4] }],
     ['servers a called b; change a called b', { servers: [1, 2, 3] }],
     ['servers a b; change a "via" b', { servers: [1, 3, 2] }],
+    ['servers a b; change a Irving gaming b', { servers: [1, 3, 4, 2] }],
+    ['servers a b; change a "givng" b', { servers: [1, 3, 2] }],
     ['servers a b; add learner giving nowait', { server: 3 }],
     ['servers a b; add node via as learner', { server: 3 }],
   ])('a server keeps such a name: %s', (text, command) => {
@@ -69,6 +71,8 @@ test.each([
   ['change a b called Cu', /write: change a b giving Cu/],
   ['add d as observer', /unexpected "observer" \(example: add S4 as learner\)/],
   ['add d as Follower', /unexpected "Follower" \(example: add S4 as learner\)/],
+  ['change a b givng C1', /unexpected "givng".*giving/],
+  ['change a b Givign C1 nowait', /unexpected "Givign".*giving/],
   ['change a b giving', /"giving" would be the name of a new server/],
   ['change a b giving C new', /"giving" would be the name of a new server/],
   ['change a b (giving C1)', /"giving" would be the name of a new server/],
