@@ -86,6 +86,7 @@ test.each(['mouse', 'finger'])('a message that flies on from under a %s is still
   if (pointer === 'mouse') await page.mouse.click(x, y, { delay: 200 });
   else await tap(ring, { x: x - (box?.x ?? 0), y: y - (box?.y ?? 0) });
   const { id } = await pressed.jsonValue();
+  expect(id, 'the message that was pressed').toBeDefined();
   await expect.poll(() => element.locator(`[data-message="${id}"].selected`).count()).toBe(1);
   expect(problems).toEqual([]);
 });
