@@ -9,12 +9,15 @@ import { saved } from '../support/saving.js';
 
 type Playground = HTMLElementTagNameMap['raft-playground'];
 
-/** So long a way and so many heartbeats that some three hundred messages are in flight. */
+/**
+ * So long a way and so many heartbeats that some three hundred messages are in flight. At the lowest speed, a message moves less than a
+ * pixel in a second, so it is still there when a test has aimed at it.
+ */
 const CLUSTER = {
   servers: 9,
   seed: 1,
-  options: { electionTimeoutMs: [20_000, 40_000], heartbeatMs: 20 },
-  network: { latencyMs: [370, 390] },
+  options: { electionTimeoutMs: [40_000, 60_000], heartbeatMs: 200 },
+  network: { latencyMs: [3_700, 3_900] },
 };
 
 const site = useSite();
@@ -33,7 +36,7 @@ async function open(options: Parameters<Site['visit']>[1] = {}): Promise<void> {
     await opened;
     node.cluster?.act({ type: 'timeout', server: 1 });
     node.cluster?.runUntil({ type: 'leader' });
-    node.cluster?.advance(3_000);
+    node.cluster?.advance(20_000);
     node.setAttribute('speed', '0.01');
     node.refresh();
   }, CLUSTER);
@@ -44,7 +47,7 @@ async function play(): Promise<void> {
   await expect.poll(() => element.locator('[data-message]').count()).toBeGreaterThan(200);
 }
 
-/** A point in the unbroken stream of heartbeats from S1 to S5. */
+/** The middle of a heartbeat from S1 to S5. There are gaps between them. */
 function onMessage(): Promise<{ x: number; y: number }> {
   return element.locator('[data-message][aria-label*="server 1 to 5"]').evaluateAll((marks) => {
     const { x, y, width, height } = (marks[marks.length >> 1] as Element).getBoundingClientRect();
@@ -69,13 +72,15 @@ test('a click on a message pauses the run until its menu closes', async () => {
 test.each(['mouse', 'finger'])('a message that flies on from under a %s is still the one chosen', async (pointer) => {
   await open({ hasTouch: pointer === 'finger' });
   await expect.poll(() => element.locator('[data-message]').count()).toBeGreaterThan(200);
+  // Only the press moves the messages.
+  await element.evaluate((node: Playground) => node.pause());
   const ring = element.locator('.ring-view');
   const pressed = await ring.evaluateHandle((root) => {
     const found: { id?: string | undefined } = {};
     const node = (root.getRootNode() as ShadowRoot).host as Playground;
     root.addEventListener('pointerdown', ({ target }) => {
       found.id = (target as Element).closest<SVGElement>('[data-message]')?.dataset.message;
-      node.cluster?.advance(50);
+      node.cluster?.advance(500);
       node.refresh();
     });
     return found;
@@ -121,7 +126,7 @@ test('with reduced motion messages stand still', async () => {
   );
   const before = await mark.boundingBox();
   await element.evaluate((node: Playground) => {
-    node.cluster?.advance(100);
+    node.cluster?.advance(1_000);
     node.refresh();
   });
   await expect.poll(() => mark.boundingBox()).toEqual(before);
